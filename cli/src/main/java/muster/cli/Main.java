@@ -6,6 +6,11 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import muster.cli.context.CliContext;
+import muster.cli.context.ErrorReporter;
+import muster.cli.context.Exit;
+import muster.cli.context.Terminal;
+import muster.cli.context.UncaughtErrors;
 import muster.engine.history.UserException;
 import picocli.CommandLine;
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import muster.cli.context.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;

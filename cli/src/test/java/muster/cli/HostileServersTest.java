@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import muster.cli.context.Exit;
 import muster.cli.screen.HostileValues;
 import muster.kubernetes.FakeApi;
 import org.junit.jupiter.api.AfterEach;

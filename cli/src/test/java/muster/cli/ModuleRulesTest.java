@@ -112,8 +112,31 @@ class ModuleRulesTest {
     }
 
     @Test
-    void packagesOfSites_haveNoCycle() {
-        slices().matching("muster.(sites..)").should().beFreeOfCycles().check(ALL);
+    void packages_haveNoCycle() {
+        slices().matching("muster.(**)").should().beFreeOfCycles().check(ALL);
+    }
+
+    @Test
+    void commandPackage_hasOnlyCommands() {
+        classes()
+                .that()
+                .resideInAPackage("muster.cli.command")
+                .and()
+                .areTopLevelClasses()
+                .should()
+                .haveNameMatching(".*(Commands?|package-info)")
+                .check(ALL);
+    }
+
+    @Test
+    void productFiles_haveAtMost400Lines() throws IOException {
+        try (Stream<Path> files = projectFiles()) {
+            assertThat(files.filter(file -> file.toString().matches(".*/src/main/java/.*\\.java")))
+                    .hasSizeGreaterThan(600)
+                    .allSatisfy(file -> assertThat(Files.readAllLines(file).size())
+                            .as(file.toString())
+                            .isLessThanOrEqualTo(400));
+        }
     }
 
     @Test
@@ -145,10 +168,9 @@ class ModuleRulesTest {
     /** A name must identify one type in the whole project. */
     @Test
     void sourceFileNames_areUnique() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
+        try (Stream<Path> files = projectFiles()) {
             Map<String, Long> names = files.map(Path::toString)
                     .filter(file -> file.endsWith(".java") || file.endsWith(".sh"))
-                    .filter(file -> !file.contains("/target/") && !file.contains("/.git/"))
                     .map(file -> file.substring(file.lastIndexOf('/') + 1))
                     .filter(name -> !name.equals("package-info.java"))
                     .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
@@ -176,7 +198,7 @@ class ModuleRulesTest {
     void standardStreams_areUsedOnlyByTheTerminal() {
         noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName("muster.cli.Terminal")
+                .doNotHaveFullyQualifiedName("muster.cli.context.Terminal")
                 .should()
                 .accessField(System.class, "out")
                 .orShould()
@@ -192,5 +214,9 @@ class ModuleRulesTest {
                 .should()
                 .beAnnotatedWith("org.jspecify.annotations.NullMarked")
                 .check(ALL);
+    }
+
+    private static Stream<Path> projectFiles() throws IOException {
+        return Files.walk(Path.of("..")).filter(file -> !file.toString().matches(".*/(target|\\.git)/.*"));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import muster.catalog.DrillFolder;
 import muster.catalog.SourcedDrill;
+import muster.cli.context.Exit;
 import muster.engine.drill.Drill;
 import muster.pages.markup.MarkedText;
 import muster.pages.runbook.RunbookCheck;

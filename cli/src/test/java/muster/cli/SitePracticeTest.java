@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import muster.cli.context.CliContext;
+import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
 import muster.engine.history.StateFolder;
 import org.junit.jupiter.api.Tag;

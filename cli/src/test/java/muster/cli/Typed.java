@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import muster.cli.context.CliContext;
+import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
 import muster.engine.history.StateFolder;
 

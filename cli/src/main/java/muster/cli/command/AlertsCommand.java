@@ -12,8 +12,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.catalog.DurationFormat;
-import muster.cli.CliContext;
-import muster.cli.Exit;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.OutputFlags;
+import muster.cli.flags.RunParameter;
+import muster.cli.run.RunFiles;
 import muster.cli.screen.AlertsScreen;
 import muster.cli.screen.LiveLine;
 import muster.engine.command.ErrorMessage;
@@ -110,7 +114,7 @@ public final class AlertsCommand implements Callable<Integer> {
 
     private List<AlertFinding> replay(RunFolder run, Evidence evidence, PrometheusRules asked)
             throws IOException, InterruptedException {
-        Report report = ReportCommand.judge(context, run, evidence);
+        Report report = RunFiles.report(context, run, evidence);
         Path folder = Files.createTempDirectory("muster-alerts-");
         try {
             return new AlertReplay(asked.rules(), asked.intervals(), report, RunMetrics.samples(report, run), folder)

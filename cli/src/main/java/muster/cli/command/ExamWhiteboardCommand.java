@@ -1,9 +1,10 @@
 package muster.cli.command;
 
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.context.Terminal;
+import muster.cli.exam.ExerciseClock;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.exam.Exercise;
 import picocli.CommandLine.Command;

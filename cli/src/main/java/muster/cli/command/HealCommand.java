@@ -3,12 +3,14 @@ package muster.cli.command;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.context.Terminal;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
 import muster.engine.run.StateLock;
+import muster.sites.cleanup.FaultRecoveryRunner;
+import muster.sites.cleanup.WorkloadCleanup;
 import muster.sites.recovery.OpenReconciliation;
 import muster.sites.recovery.OpenRecovery;
 import picocli.CommandLine.Command;
@@ -48,7 +50,7 @@ public final class HealCommand implements Callable<Integer> {
         List<String> recoveries = OpenRecovery.describe(context.sites()).toList();
         recoveries.forEach(terminal.err()::println);
         boolean recovers = recovery.isPresent() || !recoveries.isEmpty();
-        WorkloadCleanup keys = new WorkloadCleanup(context);
+        WorkloadCleanup keys = new WorkloadCleanup(context.sites(), context::notice);
         List<String> written = keys.listed();
         if (left.isEmpty() && written.isEmpty() && !lockRemains()) {
             if (recovers) {
@@ -65,10 +67,10 @@ public final class HealCommand implements Callable<Integer> {
             return Exit.UNRECOVERED;
         }
         try (StateLock _ = StateLock.take(context.state(), context.command())) {
-            FaultRecoveryRunner healer = new FaultRecoveryRunner(context);
-            healer.releaseLock();
+            FaultRecoveryRunner faults = new FaultRecoveryRunner(context.sites(), context::notice);
+            faults.releaseLock();
             // Keep the test data until all recoveries are complete. An operator may need it to find lost writes.
-            boolean healed = healer.replay() && !recovers;
+            boolean healed = faults.replay() && !recovers;
             return healed && keys.remove() ? Exit.OK : Exit.UNRECOVERED;
         }
     }

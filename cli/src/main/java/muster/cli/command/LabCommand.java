@@ -8,9 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.context.InteractiveProgram;
+import muster.cli.context.Terminal;
+import muster.cli.flags.K3sFlags;
+import muster.cli.flags.LabFlags;
+import muster.cli.flags.OutputFlags;
+import muster.cli.run.LabUpProgress;
 import muster.cli.screen.K3sLabScreen;
 import muster.cli.screen.LabScreen;
 import muster.engine.command.ErrorMessage;
@@ -25,6 +30,9 @@ import muster.lab.ToolEnvironment;
 import muster.lab.k3s.K3sLab;
 import muster.lab.k3s.K3sLabSpec;
 import muster.lab.k3s.K3sStatus;
+import muster.sites.SiteContext;
+import muster.sites.lab.EphemeralLab;
+import muster.sites.lab.LabRemoval;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,7 +105,7 @@ public final class LabCommand implements Callable<Integer> {
             }
             Optional<K3sLabSpec> order = k3s.order();
             if (order.isPresent()) {
-                if (new K3sLabSession(context).up(order.get()).already()) {
+                if (new LabUpProgress(context).up(order.get()).already()) {
                     context.terminal().err().println("The lab is already up.");
                 }
                 return status(context, format);
@@ -280,10 +288,10 @@ public final class LabCommand implements Callable<Integer> {
         @Override
         public Integer call() throws InterruptedException {
             if (unlessUsed) {
-                new EphemeralLab(context, false).close();
+                new EphemeralLab(context.sites(), context.command(), context::notice, false).close();
                 return Exit.OK;
             }
-            boolean was = new LabRemoval(context).end();
+            boolean was = new LabRemoval(context.sites(), context::notice).end(context.command());
             context.terminal().err().println(was ? "The lab is down." : "No lab was up.");
             return Exit.OK;
         }
@@ -298,7 +306,7 @@ public final class LabCommand implements Callable<Integer> {
                     .print(
                             format.json()
                                     ? Codec.writeIndented(status) + "\n"
-                                    : new K3sLabScreen(terminal.outStyle()).show(status, K3sLabSession.SITE));
+                                    : new K3sLabScreen(terminal.outStyle()).show(status, SiteContext.K3S_LAB));
             terminal.out().flush();
             return status.complete() ? Exit.OK : 1;
         }

@@ -2,8 +2,12 @@ package muster.cli.command;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Terminal;
+import muster.cli.flags.OutputFlags;
+import muster.cli.flags.PodFlags;
+import muster.cli.flags.SiteFlags;
+import muster.cli.run.LabSession;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
 import muster.engine.history.Codec;

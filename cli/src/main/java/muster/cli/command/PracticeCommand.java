@@ -1,9 +1,11 @@
 package muster.cli.command;
 
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import muster.cli.CliContext;
+import muster.cli.context.CliContext;
+import muster.cli.exam.LabPractice;
+import muster.cli.exam.SitePractice;
+import muster.cli.run.TwoStoreLab;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.UserException;
 import muster.sites.exam.SiteIncidents;
@@ -32,9 +34,6 @@ import picocli.CommandLine.Option;
             "  muster practice --site prod"
         })
 public final class PracticeCommand implements Callable<Integer> {
-
-    /** How long the person has from the incident on. */
-    static final Duration LIMIT = Duration.ofMinutes(15);
 
     private static final int SEEDS = 1_000_000;
 

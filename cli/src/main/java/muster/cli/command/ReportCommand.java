@@ -2,31 +2,28 @@ package muster.cli.command;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.catalog.DrillReader;
-import muster.cli.CliContext;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Terminal;
+import muster.cli.flags.OutputFlags;
+import muster.cli.flags.RunParameter;
+import muster.cli.flags.TraceFlags;
+import muster.cli.run.RunFiles;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.Counts;
 import muster.engine.command.ErrorMessage;
-import muster.engine.drill.Drill;
-import muster.engine.drill.Observation;
-import muster.engine.fault.Ledger;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
-import muster.engine.history.RunFacts;
 import muster.engine.history.RunFolder;
 import muster.engine.history.UserException;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
-import muster.engine.report.Reporter;
 import muster.telemetry.trace.TraceCollector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +71,7 @@ public final class ReportCommand implements Callable<Integer> {
         RunFolder run = chosen.find(context);
         try {
             Evidence evidence = run.evidence();
-            Report report = judge(context, run, evidence);
+            Report report = RunFiles.report(context, run, evidence);
             RunFiles.write(report, run);
             print(report.findings(), run);
             if (collector.isPresent()) {
@@ -84,27 +81,6 @@ public final class ReportCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Creates the report of a run from its evidence and the ledger. */
-    static Report judge(CliContext context, RunFolder run, Evidence evidence) {
-        return Reporter.report(
-                drill(run, evidence),
-                evidence,
-                Ledger.recoveredIn(context.state().ledger(), evidence.facts().run()));
-    }
-
-    /** Returns the drill as it was at the time of the run. */
-    static Drill drill(RunFolder run, Evidence evidence) {
-        RunFacts facts = evidence.facts();
-        return Observation.named(facts.drill())
-                .map(observation -> observation.drill(
-                        Duration.ofNanos(evidence.journal().getLast().atNanos()),
-                        facts.store(),
-                        evidence.secondary().stream()
-                                .map(other -> other.facts().store())
-                                .toList()))
-                .orElseGet(() -> DrillReader.read(run.drill(), facts.drill()).drill());
     }
 
     private void print(Findings findings, RunFolder run) {

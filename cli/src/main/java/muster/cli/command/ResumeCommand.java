@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.context.Terminal;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.fault.NodeGuard;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
 import muster.engine.run.HaltFlag;
-import muster.sites.recovery.HaltableSites;
+import muster.sites.cleanup.HaltableSites;
 import picocli.CommandLine.Command;
 
 /** {@code muster resume}. */

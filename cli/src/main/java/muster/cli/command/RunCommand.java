@@ -2,7 +2,15 @@ package muster.cli.command;
 
 import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
-import muster.cli.CliContext;
+import muster.cli.context.CliContext;
+import muster.cli.flags.LabFlags;
+import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.OutputFlags;
+import muster.cli.flags.PodFlags;
+import muster.cli.run.BlastRadiusConfirmation;
+import muster.cli.run.DrillCommandRunner;
+import muster.cli.run.LabSession;
+import muster.cli.run.SiteSession;
 import muster.sites.recovery.Preflight;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,10 @@
 package muster.cli.command;
 
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.flags.ReconciledServerFlags;
+import muster.cli.reconcile.ReconcileProgress;
 import muster.cli.screen.LiveLine;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.UserException;

@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import muster.cli.CliContext;
-import muster.cli.Exit;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.flags.RunParameter;
+import muster.cli.run.RunFiles;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
@@ -19,7 +21,7 @@ import muster.engine.fault.Ledger;
 import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
 import muster.engine.history.UserException;
-import muster.pages.PageFile;
+import muster.pages.markup.PageFile;
 import muster.pages.share.Identity;
 import muster.pages.share.SharedReport;
 import muster.pages.share.SharedRun;
@@ -91,7 +93,7 @@ public final class ShareCommand implements Callable<Integer> {
 
     private SharedRun shared(RunFolder run) throws IOException {
         Evidence evidence = run.evidence();
-        Drill drill = ReportCommand.drill(run, evidence);
+        Drill drill = RunFiles.drill(run, evidence);
         String text = Files.readString(run.drill());
         return new SharedRun(
                 run,

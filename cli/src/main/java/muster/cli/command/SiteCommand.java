@@ -8,9 +8,12 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
-import muster.cli.Exit;
-import muster.cli.Terminal;
+import muster.cli.context.CliContext;
+import muster.cli.context.Exit;
+import muster.cli.context.Terminal;
+import muster.cli.flags.HostFlags;
+import muster.cli.flags.OutputFlags;
+import muster.cli.flags.SiteFlags;
 import muster.cli.screen.SiteListScreen;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
@@ -20,6 +23,8 @@ import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.SiteSnapshot;
 import muster.sites.K3sCluster;
+import muster.sites.SiteContext;
+import muster.sites.cleanup.SiteRemoval;
 import muster.sites.doctor.HostRegistration;
 import muster.sites.recovery.UnregisteredCluster;
 import muster.sites.registry.PlainHosts;
@@ -104,7 +109,7 @@ public final class SiteCommand implements Callable<Integer> {
         @Override
         public Integer call() throws InterruptedException {
             SiteRegistry.requireName(name);
-            if (K3sLabSession.isLab(name)) {
+            if (SiteContext.K3S_LAB.equals(name)) {
                 throw UserException.usage(
                         ErrorMessage.of("site-name-reserved", "the name %s is reserved for the K3s lab", name),
                         "muster site add prod --kubeconfig FILE --context NAME");
@@ -230,10 +235,10 @@ public final class SiteCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            SiteRemoval removal = new SiteRemoval(cli, name);
+            SiteRemoval removal = new SiteRemoval(cli.sites(), name);
             PrintStream err = cli.terminal().err();
             if (gone) {
-                removal.forgetGone()
+                removal.forgetGone(cli.command())
                         .forEach(text -> err.println("closed: %s; %s no longer exists".formatted(text, name)));
             } else {
                 removal.forget();

@@ -6,10 +6,12 @@ import java.io.FileOutputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
-import muster.cli.CliContext;
+import muster.cli.context.CliContext;
+import muster.cli.context.InteractiveProgram;
 import muster.engine.exam.CommandLog;
 import muster.engine.exam.TypedCommand;
 import muster.sites.SiteShell;
+import muster.sites.exam.RecordedShell;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -6,13 +6,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
-import muster.cli.CliContext;
+import muster.cli.context.CliContext;
+import muster.cli.flags.ClusterSelection;
+import muster.cli.flags.EndpointFlags;
+import muster.cli.flags.ScrapeFlag;
+import muster.cli.flags.ServerFlags;
+import muster.cli.flags.SiteFlags;
+import muster.cli.status.StatusFormat;
+import muster.cli.status.StatusWatch;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.history.UserException;
+import muster.etcd.EtcdAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.sites.registry.SiteEntry;
+import muster.sites.status.StatusSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,10 +130,14 @@ public final class StatusCommand implements Callable<Integer> {
                     ErrorMessage.of("flag-needs-another", "--statefulset needs --site"), "add --site NAME");
         }
         if (members) {
-            return List.of(StatusSource.addresses(context, endpoints, servers));
+            return List.of(StatusSource.addresses(
+                    context.sites(),
+                    endpoints.given() ? endpoints.members() : List.of(),
+                    endpoints.given() ? endpoints.access() : EtcdAccess.plaintext(),
+                    servers.given() ? servers.members() : List.of()));
         }
         ClusterSelection.requireLab(context, ShellCommand.of("muster", "status"));
-        return List.of(StatusSource.lab(context));
+        return List.of(StatusSource.lab(context.sites()));
     }
 
     private List<StatusSource> sites() {
@@ -160,8 +173,8 @@ public final class StatusCommand implements Callable<Integer> {
                     Suggestion.of("muster status --site %s", hosts.get().name()));
         }
         return hosts.isPresent()
-                ? StatusSource.hosts(context, hosts.get())
+                ? StatusSource.hosts(context.sites(), hosts.get())
                 : StatusSource.k3s(
-                        context, one.place(context), credentialsFor == null ? null : PodSet.of(credentialsFor));
+                        context.sites(), one.place(context), credentialsFor == null ? null : PodSet.of(credentialsFor));
     }
 }

@@ -7,6 +7,7 @@ import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.pages.decision.RunOptions;
 import muster.pages.runbook.SiteKind;
+import muster.sites.DrillGroup;
 
 /** Shows the list of drills, or one drill. */
 public final class DrillScreen {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.kubernetes.doctor.Permission;
 import muster.kubernetes.ssh.SshAccess;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;

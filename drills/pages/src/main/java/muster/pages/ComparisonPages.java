@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.history.Codec;
 import muster.engine.report.comparison.StoreComparison;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 import muster.pages.view.ComparisonView;
 

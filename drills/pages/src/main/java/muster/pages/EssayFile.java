@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.exam.Exercise;
 import muster.engine.report.comparison.StoreComparison;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 import muster.pages.view.ComparisonView;
 import muster.pages.view.PageTable;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.exam.ExamRecord;
 import muster.engine.history.Codec;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 import muster.pages.view.ExamView;
 

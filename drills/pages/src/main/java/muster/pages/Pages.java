@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.report.Report;
+import muster.pages.markup.PageFile;
 import muster.pages.view.Attachments;
 import muster.pages.view.ReportView;
 import org.jspecify.annotations.Nullable;

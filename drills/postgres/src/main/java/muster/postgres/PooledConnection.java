@@ -17,6 +17,7 @@ import muster.engine.history.Outcome;
 import muster.engine.history.Transfer;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /** One connection of a client to one server. It prepares the run's statements at their first use, and serves one call at a time. */

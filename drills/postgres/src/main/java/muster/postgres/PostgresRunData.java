@@ -19,6 +19,7 @@ import muster.engine.history.RecoveredWrites;
 import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.wal.Lsn;
 
 /** Creates, reads back and removes one run's data on the primary. Each step is idempotent and is retried until the deadline. */
 final class PostgresRunData {

@@ -20,7 +20,6 @@ import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.reconcile.RetainedRows;
-import muster.postgres.reconcile.RunAcknowledgements;
 import muster.postgres.reconcile.SalvageReport;
 import muster.postgres.reconcile.Unsalvageable;
 import org.jspecify.annotations.Nullable;

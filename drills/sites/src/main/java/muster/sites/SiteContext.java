@@ -34,6 +34,9 @@ import muster.sites.registry.SiteRegistry;
  */
 public record SiteContext(StateFolder state, Map<String, String> environment, ManualStep person) {
 
+    /** The site name of the K3s lab. Operators cannot add a site with this name. */
+    public static final String K3S_LAB = "lab-k3s";
+
     /** The launcher sets this variable for processes that it starts in the lab's network. */
     private static final String INSIDE_LAB = "MUSTER_INSIDE_LAB";
 
@@ -56,6 +59,11 @@ public record SiteContext(StateFolder state, Map<String, String> environment, Ma
     /** Returns the K3s lab of this state directory; empty if it is not up. */
     public Optional<K3sLab> k3sLab() {
         return K3sLab.find(state.k3sLab());
+    }
+
+    /** True if a site was a K3s lab that no longer exists. Its faults disappeared with it. */
+    public boolean isRemovedK3sLab(String site) {
+        return site.equals(K3S_LAB) && k3sLab().isEmpty();
     }
 
     /** True if this process runs in the lab's network, as a client of the lab. */

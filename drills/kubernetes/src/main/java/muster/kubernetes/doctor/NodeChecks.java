@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.kubernetes.Permission;
 import muster.kubernetes.status.KnownNode;
 
 /** Checks each server and the access to it. */

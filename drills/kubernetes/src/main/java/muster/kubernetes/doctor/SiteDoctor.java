@@ -8,6 +8,7 @@ import java.util.Map;
 import muster.engine.command.Suggestion;
 import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.NodeFacts;
+import muster.kubernetes.Permission;
 import muster.kubernetes.status.NodeSurvey;
 
 /**

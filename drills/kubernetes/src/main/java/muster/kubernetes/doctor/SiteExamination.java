@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.run.ClusterStatus;
+import muster.kubernetes.Permission;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;
 import org.jspecify.annotations.Nullable;

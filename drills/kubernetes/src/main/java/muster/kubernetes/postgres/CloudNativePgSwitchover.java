@@ -24,7 +24,7 @@ import muster.kubernetes.ApiRequests;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.ApiUnreachable;
-import muster.kubernetes.doctor.Permission;
+import muster.kubernetes.Permission;
 
 /**
  * Requests a switchover in the same way as {@code kubectl cnpg promote}: it sets another target primary in the

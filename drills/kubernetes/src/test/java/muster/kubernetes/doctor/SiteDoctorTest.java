@@ -14,6 +14,7 @@ import muster.engine.run.ClusterStatus;
 import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeFacts;
+import muster.kubernetes.Permission;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;

@@ -11,9 +11,9 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.history.UserException;
 import muster.engine.report.comparison.JudgedRun;
-import muster.pages.PageFile;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.markup.Markdown;
+import muster.pages.markup.PageFile;
 
 /** Compares the records of a folder with the runs. Finds edited figures, missing runs, and decisions that later runs do not support. */
 public final class AdrCheck {

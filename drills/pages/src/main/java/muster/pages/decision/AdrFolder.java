@@ -14,9 +14,9 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.history.UserException;
 import muster.engine.report.comparison.JudgedRun;
-import muster.pages.PageFile;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.MarkedText;
+import muster.pages.markup.PageFile;
 import org.jspecify.annotations.Nullable;
 
 /**

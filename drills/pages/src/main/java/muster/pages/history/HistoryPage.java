@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.history.StateFolder;
-import muster.pages.PageFile;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 
 /** Writes {@code history.html}, a page about all runs. It needs no network and no script. */

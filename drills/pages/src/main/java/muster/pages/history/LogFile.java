@@ -9,8 +9,8 @@ import java.time.ZoneId;
 import java.util.Map;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.UserException;
-import muster.pages.PageFile;
 import muster.pages.markup.MarkedText;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 
 /**

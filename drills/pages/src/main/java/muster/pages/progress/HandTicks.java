@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import muster.engine.history.Codec;
-import muster.pages.PageFile;
+import muster.pages.markup.PageFile;
 
 /**
  * The items that a person ticked.

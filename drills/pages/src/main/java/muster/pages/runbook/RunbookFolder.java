@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
 import muster.engine.history.Codec;
-import muster.pages.PageFile;
 import muster.pages.markup.MarkedText;
+import muster.pages.markup.PageFile;
 
 /**
  * A folder with the runbook pages of drills, an index in its {@code README.md}, and the recordings for the pages: those

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import muster.postgres.Lsn;
+import muster.postgres.wal.Lsn;
 
 /**
  * Finds out how far a primary has flushed its WAL. A commit is flushed before its rows become visible, unless it is asynchronous. The WAL

@@ -10,9 +10,9 @@ import java.util.Optional;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.history.UserException;
-import muster.postgres.Lsn;
 import muster.postgres.reconcile.Precondition.State;
 import muster.postgres.wal.LastCheckpoint;
+import muster.postgres.wal.Lsn;
 import muster.postgres.wal.MissingWalException;
 import muster.postgres.wal.SqlWalFiles;
 

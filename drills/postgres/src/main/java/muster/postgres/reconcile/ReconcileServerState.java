@@ -6,8 +6,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import muster.engine.history.Member;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 
 /**
  * The state that a server reports.

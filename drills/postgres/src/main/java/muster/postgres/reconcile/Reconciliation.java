@@ -16,8 +16,8 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Branch;
+import muster.postgres.wal.Lsn;
 
 /**
  * Recovers from a split brain after an operator has selected the winner. It salvages the loser's rows, turns the loser into a standby, and
@@ -138,7 +138,7 @@ public final class Reconciliation {
      * @throws ClusterException if the server's machine cannot be reached
      */
     public String tryAgain(StepJournal journal) throws InterruptedException {
-        SalvageWriter.check(journal.salvage().orElseThrow());
+        SalvageFolder.check(journal.salvage().orElseThrow());
         LosingNode node = nodes.of(journal.begun().loser(), journal.begun().winner());
         requireSpace(node);
         progress.begins(ReconcileStep.TRY);
@@ -217,7 +217,7 @@ public final class Reconciliation {
     }
 
     private String salvage(SplitBrainSurvey survey, StepJournal journal) throws InterruptedException {
-        SalvageReport report = SalvageWriter.write(
+        SalvageReport report = SalvageFolder.write(
                 survey,
                 journal.begun().winner(),
                 acknowledgements,
@@ -291,7 +291,7 @@ public final class Reconciliation {
 
     private String rejoin(LosingNode node, StepJournal journal) throws InterruptedException {
         requireConsent(journal, List.of());
-        SalvageWriter.check(journal.salvage().orElseThrow());
+        SalvageFolder.check(journal.salvage().orElseThrow());
         node.stop();
         if (journal.returning()) {
             return reseed(node, journal, journal.reseedReason().orElse("pg_rewind was cut off"));

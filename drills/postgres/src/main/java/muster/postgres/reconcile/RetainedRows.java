@@ -35,9 +35,9 @@ public final class RetainedRows {
             throws InterruptedException {
         ServerPair.Party primary = cluster.primary();
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(SplitBrain.pair(cluster.party(copy), primary), _ -> {})) {
-            SalvageReport report = SalvageWriter.write(survey, primary.name(), acknowledgements, List.of(), folder);
+            SalvageReport report = SalvageFolder.write(survey, primary.name(), acknowledgements, List.of(), folder);
             if (report.rows() == 0) {
-                SalvageWriter.discard(folder);
+                SalvageFolder.discard(folder);
             }
             return report;
         }

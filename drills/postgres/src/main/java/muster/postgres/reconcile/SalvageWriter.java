@@ -2,15 +2,11 @@ package muster.postgres.reconcile;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
-import muster.postgres.Lsn;
+import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes every row to disk that a rewind of the losing server would discard. For each database, {@code salvage.sql} has the rows that the
  * winner did not change, and {@code conflicts.sql} has statements that overwrite changes of the winner. There is also a CSV file for each
- * table. The folder gets its final name only after all files are on disk and their checksums are verified, so an incomplete salvage never
- * has that name.
+ * table.
  */
 final class SalvageWriter {
 
@@ -46,7 +39,7 @@ final class SalvageWriter {
     private long conflicts;
     private long rowsTold;
 
-    private SalvageWriter(SplitBrainSurvey survey, AcknowledgementLookup acknowledgements, List<Unsalvageable> earlier)
+    SalvageWriter(SplitBrainSurvey survey, AcknowledgementLookup acknowledgements, List<Unsalvageable> earlier)
             throws InterruptedException {
         this.survey = survey;
         this.acknowledgements = acknowledgements;
@@ -61,74 +54,8 @@ final class SalvageWriter {
         }
     }
 
-    /**
-     * Salvages the rows of a survey's first server.
-     *
-     * @param earlier what an earlier salvage could not save
-     * @param folder the folder to create; it replaces an earlier one of the same name
-     * @throws UserException if the files cannot be written; an earlier folder then remains
-     */
-    static SalvageReport write(
-            SplitBrainSurvey survey,
-            String winner,
-            AcknowledgementLookup acknowledgements,
-            List<Unsalvageable> earlier,
-            Path folder)
-            throws InterruptedException {
-        Path part = folder.resolveSibling(folder.getFileName() + ".part");
-        try {
-            delete(part);
-            Files.createDirectories(part);
-            SalvageReport report = new SalvageWriter(survey, acknowledgements, earlier).write(folder, part, winner);
-            Path old = folder.resolveSibling(folder.getFileName() + ".old");
-            delete(old);
-            if (Files.exists(folder)) {
-                Files.move(folder, old, StandardCopyOption.ATOMIC_MOVE);
-            }
-            Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
-            keepNames(folder.toAbsolutePath().getParent());
-            delete(old);
-            return report;
-        } catch (IOException e) {
-            throw refused(part, folder, e);
-        } catch (UncheckedIOException e) {
-            throw refused(part, folder, Objects.requireNonNull(e.getCause()));
-        }
-    }
-
-    /**
-     * Reads a salvage back and verifies the checksums of its files.
-     *
-     * @throws UserException if a file is missing or was changed
-     */
-    static void check(SalvageReport report) {
-        for (SalvageReport.SavedFile file : report.files()) {
-            Path path = Path.of(report.folder()).resolve(file.path());
-            try {
-                if (!DurableFile.sumOf(path).equals(file.sha256())) {
-                    throw new UserException(
-                            ErrorMessage.of("file-changed", "%s was changed after it was written", path),
-                            "put it back, or delete the folder and salvage anew");
-                }
-            } catch (IOException e) {
-                throw new UserException(
-                        ErrorMessage.of("file-unreadable", "%s cannot be read: %s", path, e),
-                        "put it back, or delete the folder and salvage anew",
-                        e);
-            }
-        }
-    }
-
-    /** Deletes a salvage that has no rows. */
-    static void discard(Path folder) {
-        try {
-            delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private SalvageReport write(Path folder, Path part, String winner) throws IOException, InterruptedException {
+    /** Writes the files to {@code part}, which the caller renames to {@code folder}. */
+    SalvageReport write(Path folder, Path part, String winner) throws IOException, InterruptedException {
         Path compared = Files.createDirectory(part.resolve(COMPARED));
         for (String database : survey.databases()) {
             survey.enter(database);
@@ -136,7 +63,7 @@ final class SalvageWriter {
                 saveDatabase(database, contested, part, compared);
             }
         }
-        delete(compared);
+        SalvageFolder.delete(compared);
         ServerSnapshot loser = survey.here();
         SalvageReport report = new SalvageReport(
                 folder.toString(),
@@ -154,7 +81,7 @@ final class SalvageWriter {
         }
         try (Stream<Path> all = Files.walk(part)) {
             for (Path each : all.filter(Files::isDirectory).toList()) {
-                keepNames(each);
+                SalvageFolder.sync(each);
             }
         }
         return report;
@@ -379,42 +306,6 @@ final class SalvageWriter {
                 values.put(table.columns().get(i).name(), version.values().get(i));
             }
             return values;
-        }
-    }
-
-    private static UserException refused(Path part, Path folder, IOException cause) {
-        try {
-            delete(part);
-        } catch (IOException e) {
-            cause.addSuppressed(e);
-        }
-        return new UserException(
-                ErrorMessage.of(
-                        "salvage-not-written",
-                        "the losing server's data were not touched, because the salvage %s cannot be written: %s",
-                        folder,
-                        cause.getMessage()),
-                "make room there",
-                cause);
-    }
-
-    private static void keepNames(@Nullable Path folder) throws IOException {
-        if (folder == null) {
-            return;
-        }
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 }

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.postgres.Lsn;
 import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.wal.Branch;
+import muster.postgres.wal.Lsn;
 
 /** Snapshots of two servers, and the comparison of all their data. Read-only. */
 final class SplitBrainSurvey implements AutoCloseable {

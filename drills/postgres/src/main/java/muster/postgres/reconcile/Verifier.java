@@ -7,9 +7,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.postgres.Lsn;
 import muster.postgres.reconcile.Verification.Proof;
 import muster.postgres.reconcile.Verification.Result;
+import muster.postgres.wal.Lsn;
 
 /** Compares the winner with its new standby, while clients may write. */
 final class Verifier {

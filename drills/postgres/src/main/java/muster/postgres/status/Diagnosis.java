@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ByteSize;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 
 /** Derives the problems of a cluster from the servers' answers. Each problem names the step that changes it. */
 final class Diagnosis {

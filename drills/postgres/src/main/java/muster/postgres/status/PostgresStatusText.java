@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 
 /** Describes the status in sentences. */
 final class PostgresStatusText {

@@ -3,9 +3,9 @@ package muster.postgres.status;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.command.Suggestion;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.LastCheckpoint;
+import muster.postgres.wal.Lsn;
 
 /**
  * How a server that has left the history of a primary can follow it: by pg_rewind, or else with a new copy of the primary's data.

@@ -6,7 +6,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import muster.postgres.Lsn;
+import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /** Queries how a standby replays WAL. Watches for a moment whether a standby that has more WAL also replays it. */

@@ -8,9 +8,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import muster.postgres.Lsn;
 import muster.postgres.ServerNames;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /** Queries one server's status on a connection to a WAL sender. */

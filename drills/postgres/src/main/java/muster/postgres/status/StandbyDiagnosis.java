@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ByteSize;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 
 /**
  * Finds standbys that do not follow the primary, and standbys whose replay does not progress.

@@ -2,8 +2,8 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Optional;
-import muster.postgres.Lsn;
 import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one row of the status for each queried address. */

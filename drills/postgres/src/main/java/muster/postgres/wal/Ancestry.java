@@ -3,7 +3,6 @@ package muster.postgres.wal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.postgres.Lsn;
 
 /**
  * The history of a server's timelines.

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
-import muster.postgres.Lsn;
 
 /** Reads WAL as one continuous sequence of bytes across all files, in chunks of one megabyte. */
 final class WalPages {

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
-import muster.postgres.Lsn;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a server's WAL record by record, and verifies each record's checksum. */

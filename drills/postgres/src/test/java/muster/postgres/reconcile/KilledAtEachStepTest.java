@@ -39,7 +39,7 @@ class KilledAtEachStepTest {
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 SalvageReport salvage = journal.salvage().orElseThrow();
                 assertThat(salvage.rows()).isEqualTo(5);
-                SalvageWriter.check(salvage);
+                SalvageFolder.check(salvage);
             }
             assertThat(StepJournal.unfinished(reconciliations())).isEmpty();
         }

@@ -102,7 +102,7 @@ class RandomSplitBrainTest {
             SalvageReport report;
             ServerPair primaries = pair.splitBrain().find().orElseThrow().from(loser.name());
             try (SplitBrainSurvey survey = SplitBrainSurvey.open(primaries, _ -> {})) {
-                report = SalvageWriter.write(
+                report = SalvageFolder.write(
                         survey, winnerName, AcknowledgementLookup.NOBODY, List.of(), state.resolve("salvage"));
             }
 

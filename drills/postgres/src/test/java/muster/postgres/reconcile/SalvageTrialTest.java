@@ -41,7 +41,7 @@ class SalvageTrialTest {
                         .endsWith("every row arrived; 2 rows that are impossible there are in conflicts.sql");
                 assertThat(journal.tried()).isTrue();
                 SalvageReport report = journal.salvage().orElseThrow();
-                SalvageWriter.check(report);
+                SalvageFolder.check(report);
                 Path folder = Path.of(report.folder()).resolve("muster");
                 assertThat(Files.readString(folder.resolve("conflicts.sql")))
                         .contains(

@@ -1,0 +1,76 @@
+package muster.cli.context;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import muster.catalog.DrillFolder;
+import muster.engine.history.Passwords;
+import muster.engine.history.StateFolder;
+import muster.lab.MachineNetwork;
+import muster.sites.SiteContext;
+
+/**
+ * The context in which commands run.
+ *
+ * @param state the folder with the runs, the ledger and the lab
+ * @param home the folder in which Muster is installed
+ * @param terminal the output streams
+ * @param environment the environment variables
+ * @param arguments the command line
+ */
+public record CliContext(
+        StateFolder state, Path home, Terminal terminal, Map<String, String> environment, List<String> arguments) {
+
+    public static CliContext ofProcess(List<String> arguments) {
+        Map<String, String> environment = System.getenv();
+        Path home =
+                Path.of(System.getProperty("muster.home", ".")).toAbsolutePath().normalize();
+        CliContext context = new CliContext(
+                StateFolder.of(environment),
+                home,
+                Terminal.ofProcess(environment, ErrorReporter.json(arguments)),
+                environment,
+                arguments);
+        if (context.sites().insideLab()) {
+            MachineNetwork.useProxy();
+        }
+        return context;
+    }
+
+    /** Returns the drills that are installed with Muster. */
+    public DrillFolder drills() {
+        return new DrillFolder(home.resolve("drills").resolve("catalog"));
+    }
+
+    /** Opens the lab and the other sites. */
+    public SiteContext sites() {
+        return new SiteContext(state, environment, new ManualStepPrompt(terminal));
+    }
+
+    /** Prints a message on standard error. */
+    public void notice(String text) {
+        terminal.err().println(text);
+    }
+
+    /** Returns the command line without passwords, so that it can be saved. */
+    public String command() {
+        return Passwords.hide("muster " + String.join(" ", arguments));
+    }
+
+    /** Returns Muster's version. */
+    public String version() {
+        return Version.current();
+    }
+
+    /** Returns the assumed width of the terminal. */
+    public int columns() {
+        return 80;
+    }
+
+    /** Replaces the home directory in a path with {@code ~}. */
+    public String shorten(Path path) {
+        String own = environment.getOrDefault("HOME", "");
+        String text = path.toString();
+        return !own.isEmpty() && text.startsWith(own + "/") ? "~" + text.substring(own.length()) : text;
+    }
+}

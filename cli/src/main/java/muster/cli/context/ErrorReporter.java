@@ -1,0 +1,189 @@
+package muster.cli.context;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import muster.catalog.shape.Nearest;
+import muster.cli.screen.Paragraph;
+import muster.engine.command.ShellCommand;
+import muster.engine.history.ClusterException;
+import muster.engine.history.Event;
+import muster.engine.history.ForeignText;
+import muster.engine.history.Passwords;
+import muster.engine.history.UserException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** Reports a failed command: one line and the next command to type, or a stack trace for an internal error. */
+public final class ErrorReporter
+        implements CommandLine.IParameterExceptionHandler, CommandLine.IExecutionExceptionHandler {
+
+    private final Terminal terminal;
+    private final boolean debug;
+    private final boolean json;
+    private final List<String> arguments;
+
+    /**
+     * @param terminal the output streams
+     * @param arguments the command line; it shows the output format even if parsing fails
+     */
+    public ErrorReporter(Terminal terminal, List<String> arguments) {
+        this.terminal = terminal;
+        this.debug = arguments.contains("--debug");
+        this.arguments = List.copyOf(arguments);
+        this.json = json(arguments);
+    }
+
+    @Override
+    public int handleParseException(CommandLine.ParameterException e, String[] arguments) {
+        String command = e.getCommandLine().getCommandSpec().qualifiedName();
+        List<String> near = List.of();
+        String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid usage");
+        String next = command + " --help";
+        if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
+            near = unmatched.getSuggestions();
+            String first = unmatched.getUnmatched().getFirst();
+            Set<String> commands = e.getCommandLine().getSubcommands().keySet();
+            if (!first.startsWith("-") && !commands.isEmpty()) {
+                message = "%s has no command %s".formatted(command, ForeignText.line(first));
+                near = near.isEmpty() ? Nearest.to(first, commands).stream().toList() : near;
+                next = near.size() == 1 ? typed(replaced(first, near.getFirst())) : next;
+            }
+        }
+        message = Passwords.hide(message);
+        say(
+                "usage",
+                near.isEmpty() ? message : message + "; did you mean " + String.join(" or ", near) + "?",
+                Passwords.hide(next),
+                Exit.USAGE);
+        return Exit.USAGE;
+    }
+
+    /** Returns the command line with a word corrected. */
+    private List<String> replaced(String wrong, String right) {
+        List<String> words = new ArrayList<>(arguments);
+        int index = words.indexOf(wrong);
+        if (index >= 0) {
+            words.set(index, right);
+        }
+        return words;
+    }
+
+    private static String typed(List<String> arguments) {
+        return ShellCommand.of("muster").with(arguments).toString();
+    }
+
+    @Override
+    public int handleExecutionException(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
+        int code = code(e);
+        switch (e) {
+            case UserException operator ->
+                say(operator.code(), String.valueOf(operator.getMessage()), operator.remedy(), code);
+            case ClusterException cluster ->
+                say(cluster.code(), String.valueOf(cluster.getMessage()), "muster status", code);
+            default -> {
+                return defect(e);
+            }
+        }
+        trace(e);
+        return code;
+    }
+
+    /** Reports an internal error or a lack of memory, and returns {@link Exit#DEFECT}. */
+    public int defect(Throwable error) {
+        if (outOfMemory(error) != null) {
+            say("out-of-memory", reason(error), "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments), Exit.DEFECT);
+            if (debug) {
+                error.printStackTrace(terminal.err());
+            }
+            return Exit.DEFECT;
+        }
+        say("internal-error", reason(error), "run the command again with --debug and report its output", Exit.DEFECT);
+        error.printStackTrace(terminal.err());
+        return Exit.DEFECT;
+    }
+
+    /** Describes an internal error on one line. */
+    static String reason(Throwable error) {
+        OutOfMemoryError memory = outOfMemory(error);
+        return memory == null
+                ? "internal error: " + error
+                : "out of memory: %s; Java may use %d MB"
+                        .formatted(memory.getMessage(), Runtime.getRuntime().maxMemory() >> 20);
+    }
+
+    /** Searches an error's causes. If another thread ran out of memory, the waiting thread gets that error as a cause. */
+    private static @Nullable OutOfMemoryError outOfMemory(Throwable error) {
+        for (Throwable each = error; each != null; each = each.getCause()) {
+            if (each instanceof OutOfMemoryError memory) {
+                return memory;
+            }
+        }
+        return null;
+    }
+
+    private static int code(Exception e) {
+        return switch (e) {
+            case UserException operator when operator.unrecovered() -> Exit.UNRECOVERED;
+            case UserException operator when operator.usage() -> Exit.USAGE;
+            case UserException operator ->
+                operator.interruption().map(Event.Interrupted::exit).orElse(Exit.COULD_NOT_START);
+            case ClusterException cluster -> Exit.COULD_NOT_START;
+            default -> Exit.DEFECT;
+        };
+    }
+
+    private void say(String code, String message, String remedy, int exit) {
+        if (json) {
+            terminal.out().println(object(code, message, remedy, exit));
+            return;
+        }
+        List<String> lines = message.lines().toList();
+        terminal.err().println(terminal.errStyle().bad("muster: ") + fold(lines.getFirst(), 8));
+        lines.stream().skip(1).forEach(line -> terminal.err().println("        " + line));
+        terminal.err().println("        next: " + remedy);
+    }
+
+    private static String fold(String text, int indent) {
+        return String.join("\n" + " ".repeat(indent), Paragraph.wrap(text, Paragraph.COLUMNS - indent));
+    }
+
+    private void trace(Exception e) {
+        if (debug) {
+            e.printStackTrace(terminal.err());
+        }
+    }
+
+    private static String object(String code, String message, String remedy, int exit) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator generator = new JsonFactory().createGenerator(text)) {
+            generator.writeStartObject();
+            generator.writeStringField("error", message);
+            generator.writeStringField("code", code);
+            generator.writeStringField("next", remedy);
+            generator.writeNumberField("exit", exit);
+            generator.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    /** True if the command line requests JSON. This is needed before the options are parsed. */
+    static boolean json(List<String> arguments) {
+        return Stream.of("-o=json", "-ojson", "--output=json", "--json").anyMatch(arguments::contains)
+                || follows(arguments, "-o")
+                || follows(arguments, "--output");
+    }
+
+    private static boolean follows(List<String> arguments, String flag) {
+        int at = arguments.indexOf(flag);
+        return at >= 0 && at + 1 < arguments.size() && arguments.get(at + 1).equals("json");
+    }
+}

@@ -1,0 +1,55 @@
+package muster.cli.context;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.history.Event;
+import muster.engine.history.UserException;
+import org.jline.utils.Signals;
+import org.jspecify.annotations.Nullable;
+
+/** Cancels an action that cleans up after itself. The first signal interrupts its thread; further signals have no effect. */
+public final class SignalCancellation implements AutoCloseable {
+
+    private final Map<String, Object> previous = new TreeMap<>();
+    private final AtomicReference<@Nullable String> came = new AtomicReference<>();
+
+    private SignalCancellation() {}
+
+    /** Handles INT, TERM and HUP for the calling thread until closed. */
+    public static SignalCancellation thisThread() {
+        SignalCancellation cancelling = new SignalCancellation();
+        Thread worker = Thread.currentThread();
+        for (String name : List.of("INT", "TERM", "HUP")) {
+            cancelling.previous.put(name, Signals.register(name, () -> {
+                if (cancelling.came.compareAndSet(null, name)) {
+                    worker.interrupt();
+                }
+            }));
+        }
+        return cancelling;
+    }
+
+    /**
+     * Returns the error for the interrupted command.
+     *
+     * @param what the resulting state
+     * @param remedy what to do next
+     */
+    public UserException refusal(String what, Suggestion remedy, InterruptedException cause) {
+        String signal = came.get();
+        return UserException.interrupted(
+                ErrorMessage.of("interrupted", "interrupted: %s", what),
+                remedy,
+                new Event.Interrupted(signal == null ? "INT" : signal),
+                cause);
+    }
+
+    @Override
+    public void close() {
+        previous.forEach(Signals::unregister);
+    }
+}

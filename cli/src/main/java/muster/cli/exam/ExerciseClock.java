@@ -1,0 +1,69 @@
+package muster.cli.exam;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import muster.cli.context.CliContext;
+import muster.cli.context.Terminal;
+import muster.cli.context.TerminalPrompt;
+import muster.cli.screen.LiveLine;
+import muster.engine.command.ErrorMessage;
+import muster.engine.exam.Exercise;
+import muster.engine.history.UserException;
+import muster.pages.view.ExamView;
+
+/** Shows the time while a person works on an exercise, and then asks the questions of its checklist. */
+public final class ExerciseClock {
+
+    private final CliContext context;
+
+    /**
+     * @param command the command, for the error message
+     * @throws UserException if there is no terminal to ask on
+     */
+    public ExerciseClock(CliContext context, String command) {
+        this.context = context;
+        if (!context.terminal().answers()) {
+            throw UserException.usage(
+                    ErrorMessage.of("terminal-needed", "%s needs a terminal", command), "start it in a terminal");
+        }
+    }
+
+    /**
+     * Waits until the person presses Enter. The time limit ends nothing.
+     *
+     * @param progress a text to show next to the time; may be empty
+     * @return the time taken
+     */
+    public Duration run(Exercise exercise, Supplier<String> progress) {
+        Terminal terminal = context.terminal();
+        Instant start = Instant.now();
+        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+            line.set(() -> "  %s. %sEnter ends.".formatted(left(exercise.length(), start), progress.get()));
+            var _ = new TerminalPrompt(context).ask("");
+        }
+        return Duration.between(start, Instant.now());
+    }
+
+    private static String left(Duration length, Instant start) {
+        Duration left = length.minus(Duration.between(start, Instant.now()));
+        return left.isNegative()
+                ? "Time is over since " + ExamView.clock(left.negated())
+                : ExamView.clock(left) + " left";
+    }
+
+    /** Asks every question of the checklist, and returns those that the person answered with yes. */
+    public List<String> check(Exercise exercise) {
+        List<String> ticked = new ArrayList<>();
+        for (String question : exercise.checklist()) {
+            String answer = new TerminalPrompt(context).ask("  %s [y/N] ".formatted(question));
+            if (Objects.requireNonNullElse(answer, "").matches("[yY].*")) {
+                ticked.add(question);
+            }
+        }
+        return ticked;
+    }
+}

@@ -1,0 +1,36 @@
+package muster.cli.exam;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import muster.cli.context.CliContext;
+import muster.cli.run.AttendedRun;
+import muster.cli.screen.ExamScreen;
+import muster.engine.drill.Drill;
+import muster.engine.exam.TypedCommand;
+import muster.lab.Lab;
+import muster.sites.exam.ReferenceSolution;
+
+/** An exam in the lab. Its shells record what the candidate types. */
+public record LabExam(CliContext context, Lab lab) implements ExamCluster {
+
+    @Override
+    public AttendedRun.Result observe(Drill drill, AttendedRun.Attendant attendant) throws InterruptedException {
+        return new AttendedRun(context).run(drill, attendant);
+    }
+
+    @Override
+    public String tasks(ExamScreen screen) {
+        return screen.labTasks();
+    }
+
+    @Override
+    public void solve(Consumer<TypedCommand> typing) throws InterruptedException {
+        new ReferenceSolution(lab, typing).perform();
+    }
+
+    @Override
+    public List<TypedCommand> typedSince(Instant start) {
+        return lab.typedSince(start);
+    }
+}

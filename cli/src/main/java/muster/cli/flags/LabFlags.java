@@ -1,0 +1,94 @@
+package muster.cli.flags;
+
+import muster.engine.command.ErrorMessage;
+import muster.engine.drill.Drill;
+import muster.engine.fault.ClockJump;
+import muster.engine.fault.DiskFull;
+import muster.engine.fault.Fault;
+import muster.engine.history.UserException;
+import muster.lab.DiskLimit;
+import muster.lab.LabSite;
+import muster.lab.LabSpec;
+import muster.lab.TimerProfile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that specify a lab. */
+public final class LabFlags {
+
+    @Option(
+            names = "--timers",
+            paramLabel = "stock|k3s",
+            description = "Heartbeat and election timeout: stock 100/1000 ms (default), k3s 500/5000 ms.")
+    private @Nullable TimerProfile timers;
+
+    @Option(names = "--etcd", paramLabel = "0|3|5", description = "Number of etcd members (default: 3).")
+    private @Nullable Integer members;
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "0|2|3",
+            description = "Number of PostgreSQL servers, one of them primary (default: 0).")
+    private @Nullable Integer servers;
+
+    @Option(
+            names = "--disk-limit",
+            paramLabel = "SIZE",
+            description = "Size of each member's own data file system, such as 512M or 1G.")
+    private @Nullable String disk;
+
+    @Option(names = "--clocks", description = "Make the clocks of PostgreSQL servers adjustable (libfaketime).")
+    private boolean clocks;
+
+    /** Returns the requested lab; the defaults apply to everything else. */
+    public LabSpec shape() {
+        return shape(LabSpec.USUAL);
+    }
+
+    /** Returns the requested lab; the drill's requirements determine everything else. */
+    public LabSpec shape(Drill drill) {
+        LabSpec base = drill.store().equals(LabSite.POSTGRES) ? LabSpec.PAIR : LabSpec.USUAL;
+        LabSpec roomy = breaks(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
+        return shape(breaks(drill, ClockJump.class) && base.postgres() > 0 ? roomy.withClocks() : roomy);
+    }
+
+    private static boolean breaks(Drill drill, Class<? extends Fault> fault) {
+        return drill.injects().stream().anyMatch(inject -> fault.isInstance(inject.fault()));
+    }
+
+    /** @throws UserException if the running lab differs from the requested one */
+    public void refuseOther(LabSpec up) {
+        LabSpec asked = shape(up);
+        if (!asked.equals(up)) {
+            throw new UserException(
+                    ErrorMessage.of(
+                            "lab-has-another-shape",
+                            "the lab that is up has %s, not %s",
+                            up.describe(),
+                            asked.describe()),
+                    "muster lab down");
+        }
+    }
+
+    /** @throws UserException if any of these flags is combined with {@code flag} */
+    public void refuseWith(String flag) {
+        if (timers != null || members != null || servers != null || disk != null || clocks) {
+            throw UserException.usage(
+                    ErrorMessage.of(
+                            "flags-exclude-each-other",
+                            "--timers, --etcd, --postgres, --disk-limit and --clocks cannot be combined with %s",
+                            flag),
+                    "remove them");
+        }
+    }
+
+    /** Returns the requested lab; everything else is as in this one. */
+    public LabSpec shape(LabSpec base) {
+        return new LabSpec(
+                members == null ? base.etcd() : members,
+                timers == null ? base.profile() : timers,
+                servers == null ? base.postgres() : servers,
+                disk == null ? base.disk() : DiskLimit.of(disk),
+                clocks || base.clocks());
+    }
+}

@@ -1,0 +1,121 @@
+package muster.cli.flags;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import muster.cli.context.CliContext;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.history.UserException;
+import muster.kubernetes.Kubeconfig;
+import muster.sites.K3sCluster;
+import muster.sites.registry.SiteEntry;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that select a site, or a K3s cluster from a kubeconfig. They have the same names as in kubectl. */
+public final class SiteFlags {
+
+    @Option(
+            names = "--site",
+            paramLabel = "NAME",
+            description = "Site to use instead of the lab (see: muster site list).")
+    private List<String> sites = new ArrayList<>();
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "kubeconfig file of a K3s cluster that is not a site.")
+    private @Nullable Path kubeconfig;
+
+    @Option(names = "--context", paramLabel = "NAME", description = "Context in the kubeconfig file.")
+    private @Nullable String context;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "CONFIG",
+            description = "SSH client configuration for read access to its servers.")
+    private @Nullable Path ssh;
+
+    @Option(names = "--agent", description = "Read from its servers through the node agent (k8s-manifests/node-agent).")
+    private boolean agent;
+
+    public boolean given() {
+        return !sites.isEmpty() || kubeconfig != null || context != null || ssh != null || agent;
+    }
+
+    /** Returns the flags of each selected site, for commands that accept several. */
+    public List<SiteFlags> each() {
+        if (sites.size() < 2) {
+            return List.of(this);
+        }
+        return sites.stream()
+                .distinct()
+                .map(name -> {
+                    SiteFlags one = new SiteFlags();
+                    one.sites.add(name);
+                    one.kubeconfig = kubeconfig;
+                    one.context = context;
+                    one.ssh = ssh;
+                    one.agent = agent;
+                    return one;
+                })
+                .toList();
+    }
+
+    /** Returns the selected site; null if there is none. */
+    private @Nullable String site() {
+        if (sites.size() > 1) {
+            throw UserException.usage(
+                    ErrorMessage.of("one-site-only", "--site: only muster status accepts several sites"),
+                    "give one --site");
+        }
+        return sites.isEmpty() ? null : sites.getFirst();
+    }
+
+    public K3sCluster place(CliContext cli) {
+        String site = site();
+        if (site != null) {
+            if (kubeconfig != null || context != null || ssh != null || agent) {
+                throw UserException.usage(
+                        ErrorMessage.of(
+                                "flags-exclude-each-other",
+                                "--site cannot be combined with --kubeconfig, --context, --ssh or --agent"),
+                        Suggestion.of("muster site show %s", site));
+            }
+            return K3sCluster.of(cli.sites().registry().find(site));
+        }
+        requireOneAccess(ssh, agent);
+        Kubeconfig read = Kubeconfig.read(kubeconfig == null ? usual(cli.environment()) : kubeconfig, context);
+        return new K3sCluster(read.context(), read, ssh, agent, false);
+    }
+
+    /** Returns the selected site if it consists of plain hosts. */
+    public Optional<SiteEntry> hosts(CliContext cli) {
+        String site = site();
+        if (site == null || kubeconfig != null || context != null || ssh != null || agent) {
+            return Optional.empty();
+        }
+        return Optional.of(cli.sites().registry().find(site)).filter(entry -> entry.hosts() != null);
+    }
+
+    /** @throws UserException if both kinds of node access are given */
+    public static void requireOneAccess(@Nullable Path ssh, boolean agent) {
+        if (ssh != null && agent) {
+            throw UserException.usage(
+                    ErrorMessage.of("flags-exclude-each-other", "--ssh and --agent cannot be combined"),
+                    "remove one of them");
+        }
+    }
+
+    /** Returns the kubeconfig that kubectl would use. If {@code KUBECONFIG} lists several files, this is the first. */
+    static Path usual(Map<String, String> environment) {
+        String named = environment.getOrDefault("KUBECONFIG", "");
+        return named.isEmpty()
+                ? Path.of(environment.getOrDefault("HOME", "."), ".kube", "config")
+                : Path.of(named.split(File.pathSeparator, -1)[0]);
+    }
+}

@@ -1,0 +1,60 @@
+package muster.cli.rehearsal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import muster.engine.drill.Drill;
+import muster.engine.drill.Step;
+import muster.engine.history.Event;
+import muster.engine.history.JournalEntry;
+
+/** Waits for the first injection of a running drill, and for the faults that are injected into the same members meanwhile. */
+final class FirstInjection implements Consumer<JournalEntry> {
+
+    private final CountDownLatch effective;
+    private final List<String> members = new ArrayList<>();
+    private volatile boolean ended;
+
+    FirstInjection(Drill drill) {
+        effective = new CountDownLatch(drill.injects().stream()
+                .findFirst()
+                .map(first -> 1
+                        + (int) first.steps().stream()
+                                .filter(Step.Inject.class::isInstance)
+                                .count())
+                .orElse(0));
+    }
+
+    @Override
+    public synchronized void accept(JournalEntry entry) {
+        if (entry.event() instanceof Event.FaultIntended intended) {
+            members.add(intended.member());
+        } else if (entry.event() instanceof Event.FaultVerified) {
+            effective.countDown();
+        }
+    }
+
+    /** Ends the wait, because the drill is over. */
+    void end() {
+        ended = effective.getCount() > 0;
+        while (effective.getCount() > 0) {
+            effective.countDown();
+        }
+    }
+
+    /**
+     * Waits until every fault is effective.
+     *
+     * @return false if the drill ended before that
+     */
+    boolean await() throws InterruptedException {
+        effective.await();
+        return !ended;
+    }
+
+    /** Returns the members that have a fault so far. */
+    synchronized List<String> members() {
+        return List.copyOf(members);
+    }
+}

@@ -1,0 +1,146 @@
+package muster.cli.rehearsal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import muster.engine.cluster.Shell;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.ShellCommand;
+import muster.engine.command.Suggestion;
+import muster.engine.drill.RunbookStep;
+import muster.engine.history.ClusterException;
+import muster.engine.history.LeadershipView;
+import muster.engine.history.Member;
+import muster.engine.history.UserException;
+import muster.pages.runbook.PageCommand;
+import muster.sites.OpenCluster;
+
+/** The nodes of a site that the operator has added, for the commands of a page. They run as root. */
+public final class SitePageServers implements PageServers {
+
+    private static final int SECONDS = 15;
+
+    /** As for ssh, which an operator would use. */
+    private static final int UNREACHABLE = 255;
+
+    private final OpenCluster cluster;
+    private final List<PageCommand> page;
+
+    /**
+     * @param cluster the site with its store
+     * @param page all commands of the page
+     * @throws UserException if the page has words that only the operator can replace
+     */
+    public SitePageServers(OpenCluster cluster, List<PageCommand> page) {
+        this.cluster = cluster;
+        this.page = page;
+        for (PageCommand command : page) {
+            if (!command.changes() && command.hasExample()) {
+                throw new UserException(
+                        ErrorMessage.of(
+                                "page-needs-values",
+                                "a command of the page has a word in capitals that only you can replace: %s",
+                                command.text()),
+                        "follow that page by hand; muster runbook DRILL --site NAME prints it");
+            }
+        }
+    }
+
+    /**
+     * Runs the commands that verify a recovery before any fault: on every node, or on the one with the role that the page names.
+     *
+     * @throws UserException if one fails, because then its output during a fault would prove nothing
+     */
+    public void requireWorking() throws InterruptedException {
+        List<String> nodes = order(leader());
+        for (PageCommand command : PageCommand.reading(page, true)) {
+            for (String node : command.where() == RunbookStep.Where.ANY ? nodes : places(command, nodes)) {
+                Shell.Result result = run(node, command);
+                if (!result.ok()) {
+                    throw new UserException(
+                            ErrorMessage.of(
+                                    "page-command-fails",
+                                    "%s: a command of the page fails before any fault: %s: %s",
+                                    node,
+                                    command.text(),
+                                    result.complaint()),
+                            Suggestion.of(
+                                    "muster status --site %s", cluster.site().name()));
+                }
+            }
+        }
+    }
+
+    /** Returns the name of the leader or primary; empty if there is none, or more than one. */
+    List<String> leader() throws InterruptedException {
+        LeadershipView view = cluster.status();
+        return view.leadership() instanceof LeadershipView.AgreedLeader agreed ? List.of(agreed.leader()) : List.of();
+    }
+
+    /** Returns all nodes, beginning with those of these members. */
+    private List<String> order(List<String> first) {
+        List<Member> members = cluster.site().members();
+        return Stream.concat(
+                        members.stream().filter(member -> first.contains(member.name())),
+                        members.stream().filter(member -> !first.contains(member.name())))
+                .map(Member::node)
+                .toList();
+    }
+
+    @Override
+    public PageShell during(List<String> members) {
+        return shell(members);
+    }
+
+    @Override
+    public PageShell healthy() throws InterruptedException {
+        return shell(leader());
+    }
+
+    /** Returns a shell for which these members are those in question. */
+    private PageShell shell(List<String> first) {
+        List<String> nodes = order(first);
+        return command -> {
+            List<Shell.Result> results = new ArrayList<>();
+            List<String> places = places(command, nodes);
+            for (String node : places) {
+                Shell.Result result = run(node, command);
+                results.add(
+                        places.size() == 1
+                                ? result
+                                : new Shell.Result(
+                                        result.exit(), "%s:\n%s".formatted(node, result.out()), result.err()));
+            }
+            return new Shell.Result(
+                    results.stream().mapToInt(Shell.Result::exit).max().orElseThrow(),
+                    results.stream().map(Shell.Result::out).collect(Collectors.joining()),
+                    results.stream().map(Shell.Result::err).collect(Collectors.joining()));
+        };
+    }
+
+    private static List<String> places(PageCommand command, List<String> nodes) {
+        return switch (command.where()) {
+            case MEMBER, PRIMARY -> List.of(nodes.getFirst());
+            case STANDBY -> List.of(nodes.get(Math.min(1, nodes.size() - 1)));
+            case EACH -> nodes.stream().sorted().toList();
+            case ANY -> List.of(nodes.getLast());
+        };
+    }
+
+    private Shell.Result run(String node, PageCommand command) throws InterruptedException {
+        // The user postgres cannot read root's directory, and every command would say so.
+        String text = "cd /\n" + PageCommand.setup(page) + command.text();
+        try {
+            return cluster.site()
+                    .shell(node)
+                    .run(
+                            ShellCommand.of("timeout", Integer.toString(SECONDS), "sh", "-c", text),
+                            Duration.ofSeconds(SECONDS + 5L));
+        } catch (ClusterException e) {
+            // A fault can take away the way to its node. The operator sees the same.
+            return new Shell.Result(UNREACHABLE, "", e.getMessage() + "\n");
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package muster.cli.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import muster.cli.context.CliContext;
+import muster.cli.context.DrillSignals;
+import muster.cli.context.Terminal;
+import muster.cli.screen.LiveLine;
+import muster.engine.cluster.Site;
+import muster.engine.drill.Drill;
+import muster.engine.history.Event;
+import muster.engine.history.Evidence;
+import muster.engine.history.JournalEntry;
+import muster.engine.history.RunFolder;
+import muster.engine.history.ServerLog;
+import muster.engine.report.Findings;
+import muster.engine.report.Report;
+import muster.engine.run.ArmedFaults;
+import muster.engine.run.Plan;
+import muster.engine.run.Planner;
+import muster.engine.run.RunRequest;
+import muster.engine.run.Runner;
+import muster.engine.run.StatusProbe;
+import muster.sites.OpenCluster;
+import muster.telemetry.timeline.ServerLogs;
+import org.jspecify.annotations.Nullable;
+
+/** Observes the lab or a site with a small load while a person works on it. */
+public final class AttendedRun {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(1);
+
+    /** What happens during the observation. The observation ends when this returns, or with its drill. */
+    public interface Attendant {
+        void attend(Instant start, LiveLine line) throws InterruptedException;
+    }
+
+    /**
+     * What was observed.
+     *
+     * @param start when the first step began
+     * @param findings the findings of the run's report
+     * @param logs the servers' log messages
+     */
+    public record Result(RunFolder folder, Evidence evidence, Instant start, Findings findings, List<ServerLog> logs) {}
+
+    private final CliContext context;
+    private final ArmedFaults faults;
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    private volatile Instant start = Instant.now();
+    private boolean unannounced;
+
+    public AttendedRun(CliContext context) {
+        this(context, ArmedFaults.NONE);
+    }
+
+    /** @param faults the faults that the person may cause or must find on a site */
+    public AttendedRun(CliContext context, ArmedFaults faults) {
+        this.context = context;
+        this.faults = faults;
+    }
+
+    /** Observes the stores of the drill in the lab, and writes the report. Throws what the attendant throws. */
+    public Result run(Drill drill, Attendant attendant) throws InterruptedException {
+        return run(drill, attendant, _ -> {});
+    }
+
+    /** @param subscriber receives each event of the run */
+    public Result run(Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber) throws InterruptedException {
+        List<String> others = drill.secondaryStores();
+        try (OpenCluster cluster = others.isEmpty()
+                ? context.sites().drillCluster(drill.store())
+                : context.sites().observedCluster(drill.store(), others.getFirst())) {
+            List<Site> sites = new ArrayList<>(List.of(cluster.site()));
+            others.forEach(store -> sites.add(context.sites().labSite(store)));
+            return run(cluster, sites, drill, attendant, subscriber);
+        }
+    }
+
+    /**
+     * Observes an open site, injects the faults without announcing them, and writes the report. Throws what the attendant throws.
+     */
+    public Result runUnannounced(
+            OpenCluster cluster, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+            throws InterruptedException {
+        unannounced = true;
+        return run(cluster, List.of(cluster.site()), drill, attendant, subscriber);
+    }
+
+    /**
+     * Observes an open site, and writes the report. Throws what the attendant throws.
+     *
+     * @param sites the site, once for each observed store
+     */
+    public Result run(OpenCluster cluster, List<Site> sites, Drill drill, Attendant attendant)
+            throws InterruptedException {
+        return run(cluster, sites, drill, attendant, _ -> {});
+    }
+
+    private Result run(
+            OpenCluster cluster, List<Site> sites, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+            throws InterruptedException {
+        try {
+            Instant asked = Instant.now();
+            RunFolder folder = observe(cluster, drill, attendant, subscriber);
+            ServerLogs.collect(sites, asked, folder.serverLogs());
+            RuntimeException error = failure.get();
+            if (error != null) {
+                throw error;
+            }
+            Evidence evidence = folder.evidence();
+            Report report = RunFiles.report(context, folder, evidence);
+            RunFiles.write(report, folder);
+            return new Result(folder, evidence, start, report.findings(), ServerLogs.read(folder.serverLogs()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private RunFolder observe(OpenCluster cluster, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+            throws InterruptedException {
+        Terminal terminal = context.terminal();
+        Plan plan = new Planner(cluster.site())
+                .plan(
+                        drill,
+                        StatusProbe.around(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE));
+        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+            Runner runner =
+                    new Runner(cluster.runContext(), context.state(), List.of(subscriber, this::noticeBegin), _ -> {});
+            Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attend(runner, attendant, line));
+            try (var _ = DrillSignals.finishing(runner)) {
+                return runner.run(new RunRequest(
+                        drill,
+                        "# " + drill.title() + "\n",
+                        plan,
+                        context.command(),
+                        context.version(),
+                        unannounced,
+                        faults));
+            } finally {
+                person.interrupt();
+            }
+        }
+    }
+
+    /** The person must not begin before the load runs and the nodes' recovery timers are set, which the first step shows. */
+    private void noticeBegin(JournalEntry entry) {
+        if (entry.event() instanceof Event.StepStarted) {
+            begun.countDown();
+        }
+    }
+
+    private void attend(Runner runner, Attendant attendant, LiveLine line) {
+        try {
+            begun.await();
+            start = Instant.now();
+            attendant.attend(start, line);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        } catch (RuntimeException e) {
+            failure.set(e);
+        }
+        runner.finish();
+    }
+}

@@ -1,0 +1,44 @@
+package muster.cli.run;
+
+import muster.cli.context.CliContext;
+import muster.cli.context.TerminalPrompt;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.history.UserException;
+import muster.engine.run.Plan;
+import org.jspecify.annotations.Nullable;
+
+/** Asks for the site's name before a drill that exceeds the cluster's fault tolerance. */
+public final class BlastRadiusConfirmation {
+
+    private final CliContext context;
+    private final @Nullable String given;
+
+    /**
+     * @param context the state folder, terminal, environment and arguments
+     * @param given the value of {@code --confirm}; null if it was not given
+     */
+    public BlastRadiusConfirmation(CliContext context, @Nullable String given) {
+        this.context = context;
+        this.given = given;
+    }
+
+    /** @throws UserException if the plan needs a confirmation and the typed name is missing or wrong */
+    void require(Plan plan) {
+        if (!plan.exceeds()) {
+            return;
+        }
+        String typed =
+                given == null ? new TerminalPrompt(context).ask("Type %s to continue: ".formatted(plan.site())) : given;
+        if (!plan.site().equals(typed)) {
+            throw UserException.usage(
+                    ErrorMessage.of(
+                            "blast-radius-not-confirmed",
+                            "%s exceeds the fault tolerance of %s. To confirm, type the site's name%s",
+                            plan.drill(),
+                            plan.site(),
+                            typed == null ? "" : " (got \"%s\")".formatted(typed)),
+                    Suggestion.of("muster run %s --confirm %s", plan.drill(), plan.site()));
+        }
+    }
+}

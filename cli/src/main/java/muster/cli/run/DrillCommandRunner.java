@@ -1,0 +1,160 @@
+package muster.cli.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import muster.cli.context.CliContext;
+import muster.cli.context.DrillSignals;
+import muster.cli.context.Terminal;
+import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.TraceFlags;
+import muster.cli.screen.DrillProgress;
+import muster.cli.screen.FindingsScreen;
+import muster.cli.screen.LiveLine;
+import muster.cli.screen.PlanScreen;
+import muster.engine.drill.Drill;
+import muster.engine.fault.Ledger;
+import muster.engine.history.Codec;
+import muster.engine.history.Evidence;
+import muster.engine.history.JournalEntry;
+import muster.engine.history.LeadershipView;
+import muster.engine.history.RunFolder;
+import muster.engine.report.Findings;
+import muster.engine.report.Report;
+import muster.engine.report.Reporter;
+import muster.engine.run.Plan;
+import muster.engine.run.Planner;
+import muster.engine.run.RunRequest;
+import muster.engine.run.Runner;
+import muster.engine.run.StatusProbe;
+import muster.sites.OpenCluster;
+import muster.telemetry.timeline.ServerLogs;
+import muster.telemetry.trace.TraceCollector;
+
+/** Runs a drill and prints its plan, progress and findings. Also writes the report pages. */
+public final class DrillCommandRunner {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(1);
+
+    private final CliContext context;
+    private final boolean json;
+    private final BlastRadiusConfirmation confirmation;
+    private final MetricsFlags monitoring;
+    private final Optional<TraceCollector> collector;
+
+    public DrillCommandRunner(
+            CliContext context, boolean json, BlastRadiusConfirmation confirmation, MetricsFlags monitoring) {
+        monitoring.validate();
+        this.monitoring = monitoring;
+        this.collector = monitoring.traces().collector();
+        this.context = context;
+        this.json = json;
+        this.confirmation = confirmation;
+    }
+
+    /** A run with its findings. */
+    public record Rehearsed(RunFolder folder, Findings findings) {}
+
+    /** Runs a drill and prints its findings. Returns the findings' exit code. */
+    public int record(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
+        Rehearsed rehearsed = rehearse(drill, text, cluster);
+        print(rehearsed.findings(), rehearsed.folder());
+        if (collector.isPresent()) {
+            TraceFlags.send(collector.get(), rehearsed.folder(), context.terminal());
+        }
+        return rehearsed.findings().exit();
+    }
+
+    /** Runs a drill with its progress on standard error. Prints nothing on standard output. */
+    public Rehearsed rehearse(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
+        return rehearse(drill, text, cluster, _ -> {});
+    }
+
+    /** @param subscriber receives each event of the run */
+    public Rehearsed rehearse(Drill drill, String text, OpenCluster cluster, Consumer<JournalEntry> subscriber)
+            throws InterruptedException {
+        Terminal terminal = context.terminal();
+        LeadershipView view =
+                StatusProbe.around(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
+        Plan plan = new Planner(cluster.site()).plan(drill, view);
+        terminal.err().print(new PlanScreen(terminal.errStyle()).show(plan));
+        terminal.err().println();
+        confirmation.require(plan);
+        Instant began = Instant.now();
+        RunFolder folder =
+                run(new RunRequest(drill, text, plan, context.command(), context.version()), cluster, subscriber);
+        keepServerLogs(cluster, began, folder);
+        return new Rehearsed(folder, report(drill, folder));
+    }
+
+    private RunFolder run(RunRequest request, OpenCluster cluster, Consumer<JournalEntry> subscriber)
+            throws InterruptedException {
+        Terminal terminal = context.terminal();
+        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+            DrillProgress progress = new DrillProgress(line, terminal.errStyle());
+            try (DrillMonitoring watching = DrillMonitoring.begin(
+                    context, monitoring, cluster.site(), request, warning -> line.say("  " + warning))) {
+                Runner runner = watching == null
+                        ? new Runner(
+                                cluster.runContext(), context.state(), List.of(progress, subscriber), progress::follow)
+                        : new Runner(
+                                cluster.runContext(),
+                                context.state(),
+                                List.of(progress, subscriber, watching.subscriber()),
+                                liveStats -> {
+                                    progress.follow(liveStats);
+                                    watching.follow(liveStats);
+                                });
+                try (var _ = DrillSignals.cancelling(runner, line, progress::recoversWithin)) {
+                    return runner.run(request);
+                }
+            }
+        }
+    }
+
+    /** Saves the servers' logs, because they are deleted with an ephemeral lab. The run remains valid if this fails. */
+    private void keepServerLogs(OpenCluster cluster, Instant began, RunFolder folder) throws InterruptedException {
+        try {
+            ServerLogs.collect(List.of(cluster.site()), began, folder.serverLogs());
+        } catch (IOException e) {
+            context.terminal().err().println("muster: could not save the servers' logs: %s".formatted(e));
+        }
+    }
+
+    private Findings report(Drill drill, RunFolder folder) {
+        try {
+            Evidence evidence = folder.evidence();
+            Report report = Reporter.report(
+                    drill,
+                    evidence,
+                    Ledger.recoveredIn(
+                            context.state().ledger(), evidence.facts().run()));
+            RunFiles.write(report, folder);
+            return report.findings();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void print(Findings findings, RunFolder folder) {
+        Terminal terminal = context.terminal();
+        if (json) {
+            terminal.out().println(Codec.writeIndented(findings));
+            terminal.out().flush();
+            return;
+        }
+        String path = context.shorten(latest(folder));
+        terminal.out().print(new FindingsScreen(terminal.outStyle()).show(findings, path));
+        terminal.out().flush();
+    }
+
+    /** Returns the report's path through the link to the latest run, which is short enough for one line. */
+    private static Path latest(RunFolder folder) {
+        return new RunFolder(folder.path().resolveSibling("latest")).report("html");
+    }
+}

@@ -1,0 +1,77 @@
+package muster.cli.run;
+
+import muster.cli.context.CliContext;
+import muster.cli.context.SignalCancellation;
+import muster.cli.context.Terminal;
+import muster.cli.screen.LiveLine;
+import muster.engine.command.Suggestion;
+import muster.lab.Lab;
+import muster.lab.LabSpec;
+import muster.lab.k3s.K3sLab;
+import muster.lab.k3s.K3sLabSpec;
+import muster.sites.lab.K3sLabSite;
+
+/** Starts the lab and prints the progress. */
+public final class LabUpProgress {
+
+    private final CliContext context;
+    private String phase = "";
+
+    public LabUpProgress(CliContext context) {
+        this.context = context;
+    }
+
+    public Lab.Raised up(LabSpec shape, boolean passing) throws InterruptedException {
+        new K3sLabSite(context.sites()).requireDown();
+        Terminal terminal = context.terminal();
+        long before = System.nanoTime();
+        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+            Lab.Raised raised = Lab.up(context.state().lab(), shape, passing, text -> line.set(() -> "lab: " + text));
+            line.set(null);
+            if (!raised.already()) {
+                line.say(terminal.errStyle()
+                        .faint("lab: %s, healthy after %.1f s"
+                                .formatted(shape.describe(), (System.nanoTime() - before) / 1e9)));
+            }
+            return raised;
+        }
+    }
+
+    /** Starts a K3s lab. A signal removes it again. */
+    public K3sLab.Raised up(K3sLabSpec spec) throws InterruptedException {
+        K3sLabSite site = new K3sLabSite(context.sites());
+        Terminal terminal = context.terminal();
+        long before = System.nanoTime();
+        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns());
+                SignalCancellation cancelling = SignalCancellation.thisThread()) {
+            try {
+                K3sLab.Raised raised = site.up(spec, text -> showPhase(line, text));
+
+                line.set(null);
+                if (!raised.already()) {
+                    line.say(terminal.errStyle()
+                            .faint("lab: %s, ready after %.0f s"
+                                    .formatted(raised.lab().facts().describe(), (System.nanoTime() - before) / 1e9)));
+                }
+                return raised;
+            } catch (InterruptedException e) {
+                var _ = site.down(terminal.err()::println);
+                throw cancelling.refusal(
+                        "the lab was removed", Suggestion.of("muster lab up --k3s %s", spec.servers()), e);
+            }
+        }
+    }
+
+    /** Prints the progress. Because the start takes minutes, output without a terminal also gets one line for each phase. */
+    private void showPhase(LiveLine line, String text) {
+        if (text.equals(phase)) {
+            return;
+        }
+        phase = text;
+        if (context.terminal().live()) {
+            line.set(() -> "lab: " + text);
+        } else {
+            line.say("lab: " + text);
+        }
+    }
+}

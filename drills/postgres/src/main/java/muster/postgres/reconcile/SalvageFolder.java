@@ -1,0 +1,130 @@
+package muster.postgres.reconcile;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import muster.engine.command.ErrorMessage;
+import muster.engine.history.UserException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The folder with the files of a {@link SalvageWriter}. It gets its final name only after all files are on disk and their checksums are
+ * verified, so an incomplete salvage never has that name.
+ */
+final class SalvageFolder {
+
+    private SalvageFolder() {}
+
+    /**
+     * Salvages the rows of a survey's first server.
+     *
+     * @param earlier what an earlier salvage could not save
+     * @param folder the folder to create; it replaces an earlier one of the same name
+     * @throws UserException if the files cannot be written; an earlier folder then remains
+     */
+    static SalvageReport write(
+            SplitBrainSurvey survey,
+            String winner,
+            AcknowledgementLookup acknowledgements,
+            List<Unsalvageable> earlier,
+            Path folder)
+            throws InterruptedException {
+        Path part = folder.resolveSibling(folder.getFileName() + ".part");
+        try {
+            delete(part);
+            Files.createDirectories(part);
+            SalvageReport report = new SalvageWriter(survey, acknowledgements, earlier).write(folder, part, winner);
+            Path old = folder.resolveSibling(folder.getFileName() + ".old");
+            delete(old);
+            if (Files.exists(folder)) {
+                Files.move(folder, old, StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
+            sync(folder.toAbsolutePath().getParent());
+            delete(old);
+            return report;
+        } catch (IOException e) {
+            throw refused(part, folder, e);
+        } catch (UncheckedIOException e) {
+            throw refused(part, folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    /**
+     * Reads a salvage back and verifies the checksums of its files.
+     *
+     * @throws UserException if a file is missing or was changed
+     */
+    static void check(SalvageReport report) {
+        for (SalvageReport.SavedFile file : report.files()) {
+            Path path = Path.of(report.folder()).resolve(file.path());
+            try {
+                if (!DurableFile.sumOf(path).equals(file.sha256())) {
+                    throw new UserException(
+                            ErrorMessage.of("file-changed", "%s was changed after it was written", path),
+                            "put it back, or delete the folder and salvage anew");
+                }
+            } catch (IOException e) {
+                throw new UserException(
+                        ErrorMessage.of("file-unreadable", "%s cannot be read: %s", path, e),
+                        "put it back, or delete the folder and salvage anew",
+                        e);
+            }
+        }
+    }
+
+    /** Deletes a salvage that has no rows. */
+    static void discard(Path folder) {
+        try {
+            delete(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static UserException refused(Path part, Path folder, IOException cause) {
+        try {
+            delete(part);
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+        return new UserException(
+                ErrorMessage.of(
+                        "salvage-not-written",
+                        "the losing server's data were not touched, because the salvage %s cannot be written: %s",
+                        folder,
+                        cause.getMessage()),
+                "make room there",
+                cause);
+    }
+
+    /** Forces the entries of a folder to disk. */
+    static void sync(@Nullable Path folder) throws IOException {
+        if (folder == null) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    /** Deletes a folder with its content, if it exists. */
+    static void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+}

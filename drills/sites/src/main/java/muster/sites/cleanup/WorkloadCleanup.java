@@ -1,0 +1,120 @@
+package muster.sites.cleanup;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import muster.engine.cluster.Store;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.history.ClusterException;
+import muster.engine.history.UserException;
+import muster.engine.run.WorkloadRecord;
+import muster.kubernetes.pods.PodSet;
+import muster.lab.Lab;
+import muster.lab.LabSite;
+import muster.sites.OpenCluster;
+import muster.sites.RegisteredSite;
+import muster.sites.SiteContext;
+
+/** Deletes the test data of runs that ended without deleting it. */
+public final class WorkloadCleanup {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private final SiteContext context;
+    private final Consumer<String> output;
+
+    /** @param output receives the progress and the results, without a final line break */
+    public WorkloadCleanup(SiteContext context, Consumer<String> output) {
+        this.context = context;
+        this.output = output;
+    }
+
+    /** Describes the remaining test data, one line for each run. */
+    public List<String> listed() {
+        List<WorkloadRecord> left = WorkloadRecord.in(context.state());
+        left.forEach(WorkloadRecord::close);
+        return left.stream()
+                .map(WorkloadRecord::note)
+                .map(WorkloadCleanup::describe)
+                .toList();
+    }
+
+    /** Deletes all remaining test data. Returns true if none is left. */
+    public boolean remove() throws InterruptedException {
+        boolean clean = true;
+        for (WorkloadRecord left : WorkloadRecord.in(context.state())) {
+            try (left) {
+                output.accept(removed(left));
+                left.forget();
+            } catch (UserException | ClusterException e) {
+                clean = false;
+                output.accept("NOT REMOVED: %s: %s".formatted(describe(left.note()), e.getMessage()));
+                String next = e instanceof UserException operator ? operator.remedy() : "muster heal";
+                output.accept("This data is harmless. To delete it once the store answers: " + next);
+            }
+        }
+        return clean;
+    }
+
+    private String removed(WorkloadRecord left) throws InterruptedException {
+        WorkloadRecord.Note note = left.note();
+        Optional<OpenCluster> there = cluster(note);
+        if (there.isEmpty()) {
+            return "closed: %s; its lab no longer exists".formatted(describe(note));
+        }
+        try (OpenCluster cluster = there.get()) {
+            if (!cluster.site().instanceId().equals(note.incarnation())) {
+                throw new UserException(
+                        ErrorMessage.of("another-cluster", "site %s now points to a different cluster", note.site()),
+                        Suggestion.of(
+                                "if the earlier cluster no longer exists: muster site remove %s --gone", note.site()));
+            }
+            Store.Removal removal = cluster.store().remove(note.run(), LIMIT);
+            if (removal.left() > 0) {
+                throw new ClusterException(ErrorMessage.of(
+                        "test-data-left", "%d of %d keys are not deleted", removal.left(), removal.keys()));
+            }
+            return "removed: %s: %d keys deleted, none left".formatted(describe(note), removal.keys());
+        }
+    }
+
+    /** Opens the site and store of a record; empty if it was a lab that no longer exists. */
+    private Optional<OpenCluster> cluster(WorkloadRecord.Note note) throws InterruptedException {
+        if (SiteContext.K3S_LAB.equals(note.site())) {
+            return k3s(note);
+        }
+        if (!note.site().equals("lab")) {
+            return Optional.of(added(note));
+        }
+        Optional<Lab> lab = context.lab();
+        boolean same = lab.isPresent()
+                && new LabSite(lab.get(), note.store()).instanceId().equals(note.incarnation());
+        return same ? Optional.of(context.cluster(note.store())) : Optional.empty();
+    }
+
+    private Optional<OpenCluster> k3s(WorkloadRecord.Note note) throws InterruptedException {
+        if (context.isRemovedK3sLab(note.site())) {
+            return Optional.empty();
+        }
+        OpenCluster cluster = added(note);
+        if (cluster.site().instanceId().equals(note.incarnation())) {
+            return Optional.of(cluster);
+        }
+        cluster.close();
+        return Optional.empty();
+    }
+
+    private OpenCluster added(WorkloadRecord.Note note) throws InterruptedException {
+        String part = note.part();
+        PodSet pods = part == null ? PodSet.USUAL : PodSet.of(part);
+        return RegisteredSite.of(context, note.site(), pods).open(note.store());
+    }
+
+    /** Describes the test data and its location. */
+    static String describe(WorkloadRecord.Note note) {
+        String part = note.part() == null ? "" : ", " + note.part();
+        return "test data of %s in %s of %s%s".formatted(note.run(), note.store(), note.site(), part);
+    }
+}
