@@ -325,10 +325,7 @@ public final class ReconcileCommand implements Callable<Integer> {
                 throw e instanceof UserException operator
                                 && !operator.usage()
                                 && operator.interruption().isEmpty()
-                        ? new UserException(
-                                ErrorMessage.of("login-rejected", "%s", String.valueOf(e.getMessage())),
-                                next(servers, e),
-                                e)
+                        ? operator.withRemedy(next(servers, e))
                         : e;
             }
             throw UserException.unrecovered(

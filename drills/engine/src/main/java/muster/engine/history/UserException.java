@@ -156,4 +156,9 @@ public final class UserException extends RuntimeException {
     public boolean unrecovered() {
         return kind == Kind.UNHEALED;
     }
+
+    /** Returns the same error with another remedy. */
+    public UserException withRemedy(Suggestion other) {
+        return new UserException(new ErrorMessage(code, String.valueOf(getMessage())), other, this, kind, interruption);
+    }
 }
