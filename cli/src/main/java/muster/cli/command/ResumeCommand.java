@@ -35,6 +35,7 @@ public final class ResumeCommand implements Callable<Integer> {
         Terminal terminal = context.terminal();
         List<String> halted = new ArrayList<>();
         try (HaltableSites sites = new HaltableSites(context.sites())) {
+            halted.addAll(sites.failures());
             for (Site site : sites.all()) {
                 for (String node : site.nodes()) {
                     resume(site, node).ifPresent(why -> halted.add("%s of %s: %s".formatted(node, site.name(), why)));

@@ -75,7 +75,8 @@ public final class DrillHalt {
                 site.nodes().forEach(node -> targets.add(new SiteNode(site, node)));
             }
             List<SiteNode> halted = haltAll(targets);
-            boolean clean = halted.size() == targets.size();
+            sites.failures().forEach(failure -> output.accept("NOT HALTED: " + failure));
+            boolean clean = sites.failures().isEmpty() && halted.size() == targets.size();
             for (SiteNode target : halted) {
                 clean &= recovered(target.site(), target.node(), giveUp);
             }

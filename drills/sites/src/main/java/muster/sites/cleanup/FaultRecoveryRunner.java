@@ -30,7 +30,15 @@ public final class FaultRecoveryRunner {
     /** Releases the lock that a terminated drill left on a site, without waiting for its lease to expire. */
     public void releaseLock() throws InterruptedException {
         LockRecord held = new LockRecord(context.state().heldLock());
-        Optional<Site> there = held.site().flatMap(this::lockedSite);
+        Optional<Site> there;
+        try {
+            there = held.site().flatMap(this::lockedSite);
+        } catch (UserException e) {
+            // The recovery of the faults must follow in any case, because it prints the commands to revert them by
+            // hand.
+            output.accept("lock not released, it expires by itself: " + e.getMessage());
+            return;
+        }
         if (there.isEmpty()) {
             held.forget();
             return;
