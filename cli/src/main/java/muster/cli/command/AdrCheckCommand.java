@@ -75,7 +75,7 @@ public final class AdrCheckCommand implements Callable<Integer> {
 
     private static void show(Terminal terminal, Problem problem) {
         terminal.out().println("%s:%d: %s".formatted(ForeignText.line(problem.file()), problem.line(), problem.kind()));
-        terminal.out().println(Paragraph.beside("", 2, problem.text()));
+        terminal.out().println(Paragraph.labelled("", 2, problem.text()));
         // A command is never wrapped, so that it can be copied.
         terminal.out().println("  next: " + ForeignText.line(problem.next()));
     }

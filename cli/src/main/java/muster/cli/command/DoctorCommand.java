@@ -89,7 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return well ? Exit.OK : Exit.COULD_NOT_START;
         }
         findings.forEach(finding -> print(terminal, finding));
-        terminal.out().println("\n" + Paragraph.beside("", 2, drills(requirements)));
+        terminal.out().println("\n" + Paragraph.labelled("", 2, drills(requirements)));
         return well ? Exit.OK : Exit.COULD_NOT_START;
     }
 
@@ -132,7 +132,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 : terminal.outStyle().bad(mark);
         String text = finding.met() ? finding.found() : "MISSING, for " + finding.purpose() + ": " + finding.remedy();
         terminal.out()
-                .println(Paragraph.beside("  %s %s".formatted(mark, finding.name()), 20, text)
+                .println(Paragraph.labelled("  %s %s".formatted(mark, finding.name()), 20, text)
                         .replaceFirst(mark, styled));
     }
 }

@@ -114,7 +114,7 @@ public final class KeptCopiesCommands {
                 }
                 table.lines().forEach(terminal.out()::println);
             }
-            listing.unknown().forEach(each -> terminal.err().println(Paragraph.beside("  not asked", 13, each)));
+            listing.unknown().forEach(each -> terminal.err().println(Paragraph.labelled("  not asked", 13, each)));
         }
     }
 

@@ -114,10 +114,10 @@ public final class LabCommand implements Callable<Integer> {
                     .lab()
                     .map(running -> flags.shape(running.facts().shape()))
                     .orElseGet(flags::shape);
-            Lab.Raised raised = new LabUpProgress(context).up(shape, false);
-            if (raised.already()) {
+            Lab.Started started = new LabUpProgress(context).up(shape, false);
+            if (started.already()) {
                 context.terminal().err().println("The lab is already up.");
-                startStopped(raised.lab());
+                startStopped(started.lab());
             }
             return status(context, format);
         }

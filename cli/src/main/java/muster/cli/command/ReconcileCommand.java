@@ -251,7 +251,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     }
 
     private void requireSame(ReconciledServers servers, StepJournal journal) {
-        if (!servers.id().equals(journal.begun().incarnation())) {
+        if (!servers.id().equals(journal.begun().instanceId())) {
             throw UserException.unrecovered(
                     ErrorMessage.of(
                             "reconciliation-incomplete",

@@ -239,7 +239,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
 
     private int run(EtcdRecovery recovery, RecoveryJournal journal) throws InterruptedException {
         try {
-            EtcdRecovery.Ending ending = recovery.run(journal, new EtcdRecovery.Witness() {
+            EtcdRecovery.Ending ending = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
                 @Override
                 public void begins(PlannedStep step) {
                     say("  %s  %s: %s".formatted(step.verb(), step.server().node(), step.command()));

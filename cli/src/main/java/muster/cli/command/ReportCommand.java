@@ -113,9 +113,9 @@ public final class ReportCommand implements Callable<Integer> {
                 .println("%s: %s. %s"
                         .formatted(judged.check(), terminal.outStyle().verdict(judged.verdict()), judged.measured()));
         Paragraph.wrap(judged.why(), Paragraph.COLUMNS).forEach(terminal.out()::println);
-        judged.witness().forEach(line -> terminal.out().println(Paragraph.beside("  ", 2, line)));
+        judged.witness().forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
         if (judged.counts() != null) {
-            counts(judged.counts()).forEach(line -> terminal.out().println(Paragraph.beside("  ", 2, line)));
+            counts(judged.counts()).forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
         }
     }
 

@@ -124,7 +124,7 @@ public final class RunsCommand implements Callable<Integer> {
             terminal.out()
                     .println(terminal.outStyle().strong(summary.run()) + "   exit "
                             + (summary.exit() < 0 ? "?" : Integer.toString(summary.exit())));
-            terminal.out().println(Paragraph.beside("", 2, summary.sentence()));
+            terminal.out().println(Paragraph.labelled("", 2, summary.sentence()));
         }
         return 0;
     }

@@ -60,7 +60,7 @@ public final class SalvageTrialCommand implements Callable<Integer> {
                 ReconciledServers servers = flags.or(reconcile.servers()).open(context, true);
                 StepJournal journal = StepJournal.untried(context.state().reconciliations(), name)
                         .orElseThrow(SalvageTrialCommand::nothing)) {
-            if (!servers.id().equals(journal.begun().incarnation())) {
+            if (!servers.id().equals(journal.begun().instanceId())) {
                 throw UserException.usage(
                         ErrorMessage.of(
                                 "another-cluster",

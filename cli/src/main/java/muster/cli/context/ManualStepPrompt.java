@@ -52,13 +52,13 @@ public final class ManualStepPrompt implements ManualStep {
         terminal.err().printf("%s  >> %s, then press Enter%n", terminal.live() ? TerminalCode.ERASE_LINE : "", what);
         terminal.err().flush();
         try {
-            int said = 0;
-            while (said != '\n') {
+            int typed = 0;
+            while (typed != '\n') {
                 // A blocked read cannot be interrupted, so poll instead.
                 while (System.in.available() == 0) {
                     Thread.sleep(PAUSE);
                 }
-                said = System.in.read();
+                typed = System.in.read();
             }
         } catch (IOException e) {
             // The terminal was closed.

@@ -49,9 +49,9 @@ final class PageProse {
         }
         return Optional.of(String.join(
                 "\n",
-                Paragraph.beside("- if", 6, plain(cells.get(0))),
-                Paragraph.beside("  it:", 6, plain(cells.get(1))),
-                Paragraph.beside("  do:", 6, plain(cells.get(2)))));
+                Paragraph.labelled("- if", 6, plain(cells.get(0))),
+                Paragraph.labelled("  it:", 6, plain(cells.get(1))),
+                Paragraph.labelled("  do:", 6, plain(cells.get(2)))));
     }
 
     /** Removes emphasis and the targets of links. */

@@ -65,7 +65,7 @@ public final class SitePageServers implements PageServers {
                                     "%s: a command of the page fails before any fault: %s: %s",
                                     node,
                                     command.text(),
-                                    result.complaint()),
+                                    result.errorText()),
                             Suggestion.of(
                                     "muster status --site %s", cluster.site().name()));
                 }

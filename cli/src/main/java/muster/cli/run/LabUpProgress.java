@@ -21,39 +21,40 @@ public final class LabUpProgress {
         this.context = context;
     }
 
-    public Lab.Raised up(LabSpec shape, boolean passing) throws InterruptedException {
+    public Lab.Started up(LabSpec shape, boolean ephemeral) throws InterruptedException {
         new K3sLabSite(context.sites()).requireDown();
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
-            Lab.Raised raised = Lab.up(context.state().lab(), shape, passing, text -> line.set(() -> "lab: " + text));
+            Lab.Started started =
+                    Lab.up(context.state().lab(), shape, ephemeral, text -> line.set(() -> "lab: " + text));
             line.set(null);
-            if (!raised.already()) {
+            if (!started.already()) {
                 line.say(terminal.errStyle()
                         .faint("lab: %s, healthy after %.1f s"
                                 .formatted(shape.describe(), (System.nanoTime() - before) / 1e9)));
             }
-            return raised;
+            return started;
         }
     }
 
     /** Starts a K3s lab. A signal removes it again. */
-    public K3sLab.Raised up(K3sLabSpec spec) throws InterruptedException {
+    public K3sLab.Started up(K3sLabSpec spec) throws InterruptedException {
         K3sLabSite site = new K3sLabSite(context.sites());
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns());
                 SignalCancellation cancelling = SignalCancellation.thisThread()) {
             try {
-                K3sLab.Raised raised = site.up(spec, text -> showPhase(line, text));
+                K3sLab.Started started = site.up(spec, text -> showPhase(line, text));
 
                 line.set(null);
-                if (!raised.already()) {
+                if (!started.already()) {
                     line.say(terminal.errStyle()
                             .faint("lab: %s, ready after %.0f s"
-                                    .formatted(raised.lab().facts().describe(), (System.nanoTime() - before) / 1e9)));
+                                    .formatted(started.lab().facts().describe(), (System.nanoTime() - before) / 1e9)));
                 }
-                return raised;
+                return started;
             } catch (InterruptedException e) {
                 var _ = site.down(terminal.err()::println);
                 throw cancelling.refusal(

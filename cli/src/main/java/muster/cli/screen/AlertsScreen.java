@@ -32,7 +32,7 @@ public final class AlertsScreen {
                         .max()
                         .orElse(0);
         for (AlertFinding finding : findings) {
-            text.append(Paragraph.beside("  " + finding.alert(), column, describe(finding.outcome())))
+            text.append(Paragraph.labelled("  " + finding.alert(), column, describe(finding.outcome())))
                     .append('\n');
         }
         return text.toString();

@@ -40,7 +40,7 @@ public final class DoctorScreen {
     /** Formats a met requirement in columns. An unmet requirement uses the whole width, because it includes a command. */
     private void row(StringBuilder screen, SiteFinding finding) {
         if (finding.met()) {
-            String text = Paragraph.beside("  ✓ " + finding.name(), COLUMN, finding.found());
+            String text = Paragraph.labelled("  ✓ " + finding.name(), COLUMN, finding.found());
             screen.append(text.replaceFirst("✓", style.good("✓"))).append('\n');
             return;
         }

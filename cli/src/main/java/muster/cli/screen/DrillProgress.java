@@ -27,7 +27,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     /** The steps that have started but not ended, the innermost last. */
     private final Map<String, Begun> began = new LinkedHashMap<>();
 
-    private final Map<Integer, String> harmed = new HashMap<>();
+    private final Map<Integer, String> affected = new HashMap<>();
     private final Map<Integer, Long> healsBy = new HashMap<>();
     private Terminology terms = Terminology.of("");
     private @Nullable LiveStats liveStats;
@@ -53,7 +53,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
                 terms = Terminology.of(beginning.facts().store());
             case Event.StepStarted step -> begin(step, entry.atNanos());
             case Event.StepEnded step -> end(step, entry.atNanos());
-            case Event.FaultIntended fault -> harmed.put(fault.injection(), fault.fault() + " " + fault.member());
+            case Event.FaultIntended fault -> affected.put(fault.injection(), fault.fault() + " " + fault.member());
             case Event.LockTaken lock -> {}
             case Event.LockReleased lock -> {}
             case Event.FaultArmed fault ->
@@ -68,10 +68,11 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             case Event.FaultDisarmed fault -> healsBy.remove(fault.injection());
             case Event.FaultClosed fault -> {}
             case Event.RecoveryFailed fault -> trouble("heal", "NOT RECOVERED: " + fault.evidence());
-            case Event.ActionStarted act -> {}
-            case Event.ActionCompleted act -> {}
-            case Event.ActionFailed act -> trouble("act", "FAILED: " + act.why());
-            case Event.ActionIncomplete act -> trouble("act", "INCOMPLETE: %s: %s".formatted(act.what(), act.remedy()));
+            case Event.ActionStarted action -> {}
+            case Event.ActionCompleted action -> {}
+            case Event.ActionFailed action -> trouble("act", "FAILED: " + action.why());
+            case Event.ActionIncomplete action ->
+                trouble("act", "INCOMPLETE: %s: %s".formatted(action.what(), action.remedy()));
             case Event.RedundancyReached reached -> reached(reached);
             case Event.RedundancyMissed missed -> trouble("redundancy", missed.text());
             case Event.PausesMeasured _, Event.OwnCost _ -> {}
@@ -145,7 +146,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     }
 
     private String name(int injection) {
-        return harmed.getOrDefault(injection, "fault");
+        return affected.getOrDefault(injection, "fault");
     }
 
     private void done(String what, @Nullable Long nanos, String text) {
@@ -165,7 +166,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
 
     private static String row(String mark, String what, @Nullable Long nanos, String text) {
         String took = nanos == null ? "" : "%.1f s".formatted(nanos / 1e9);
-        return Paragraph.beside("  %s %-11s %7s ".formatted(mark, what, took), 25, text);
+        return Paragraph.labelled("  %s %-11s %7s ".formatted(mark, what, took), 25, text);
     }
 
     private @Nullable Supplier<String> live(Begun step) {
@@ -191,8 +192,8 @@ public final class DrillProgress implements Consumer<JournalEntry> {
                         ? terms.leader().toUpperCase(Locale.ROOT)
                         : terms.role(state.role());
             case StatusSample.ConnectionRefused closed -> "dead";
-            case StatusSample.TimedOut mute -> "silent";
-            case StatusSample.InvalidResponse garbled -> "garbled";
+            case StatusSample.TimedOut timedOut -> "silent";
+            case StatusSample.InvalidResponse invalid -> "garbled";
         };
     }
 

@@ -175,6 +175,6 @@ public final class DrillScreen {
     }
 
     private static void add(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        screen.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 }

@@ -51,15 +51,15 @@ public final class ExamScreen {
                 .map(server -> "%s on %s".formatted(server.name(), server.node()))
                 .collect(Collectors.joining(", "));
         StringBuilder screen = new StringBuilder(tasks())
-                .append(Paragraph.beside("  etcd", NAME, members + ": part of the process k3s on each node."))
+                .append(Paragraph.labelled("  etcd", NAME, members + ": part of the process k3s on each node."))
                 .append('\n')
-                .append(Paragraph.beside(
+                .append(Paragraph.labelled(
                         "",
                         NAME,
                         "systemd starts k3s again 5 s after it ends. Without their leader, the others need up to %d s to elect another one."
                                 .formatted(servers.election().toSeconds())))
                 .append('\n')
-                .append(Paragraph.beside("  PostgreSQL", NAME, "%s (%s)".formatted(pods, servers.pods())))
+                .append(Paragraph.labelled("  PostgreSQL", NAME, "%s (%s)".formatted(pods, servers.pods())))
                 .append("\n\nIn a second terminal:\n");
         addCommands(screen, servers);
         String by = CLOCK.format(servers.recovery().atZone(ZoneId.systemDefault()));
@@ -96,7 +96,7 @@ public final class ExamScreen {
         Suggestion command = Suggestion.of(
                 "muster site shell %s %s", site.name(), servers.getFirst().name());
         String others = servers.stream().skip(1).map(Member::name).collect(Collectors.joining(", "));
-        return Paragraph.beside("  " + command.text(), SHELL, others.isEmpty() ? what : what + "; also " + others)
+        return Paragraph.labelled("  " + command.text(), SHELL, others.isEmpty() ? what : what + "; also " + others)
                 + "\n";
     }
 
@@ -106,7 +106,7 @@ public final class ExamScreen {
         for (ExamTask task : ExamTask.values()) {
             number++;
             screen.append("  %d. %s%n".formatted(number, style.strong(task.asks())))
-                    .append(Paragraph.beside("", COLUMN - 1, task.details()))
+                    .append(Paragraph.labelled("", COLUMN - 1, task.details()))
                     .append('\n');
         }
         return screen.append('\n').toString();
@@ -123,7 +123,7 @@ public final class ExamScreen {
             screen.append(grade.passed() ? style.good("  ✓ ") : style.bad("  ✗ "))
                     .append(grade.task().asks())
                     .append('\n')
-                    .append(Paragraph.beside("", COLUMN, grade.why()))
+                    .append(Paragraph.labelled("", COLUMN, grade.why()))
                     .append('\n');
         }
         return screen.toString();

@@ -46,7 +46,7 @@ public final class FindingsScreen {
                                     longest.endpoint(),
                                     longest.outcome()));
         }
-        String doubt = findings.facts().latencyDoubt();
+        String doubt = findings.facts().latencyCaveat();
         if (doubt != null) {
             add(screen, "latencies", "not valid: %s".formatted(doubt));
         }
@@ -73,7 +73,7 @@ public final class FindingsScreen {
         String gap = " ".repeat(Math.max(1, 23 - label.length()));
         String word = judged.verdict().equals("broken") ? "BROKEN" : judged.verdict();
         String text = judged.measured() + (limited(judged) ? "; allowed: " + judged.allows() : "");
-        String line = Paragraph.beside(label + gap + word, 34, text);
+        String line = Paragraph.labelled(label + gap + word, 34, text);
         screen.append(line.replaceFirst(word, style.verdict(judged.verdict()))).append('\n');
         if (!judged.verdict().equals("holds")) {
             add(screen, "", judged.why());
@@ -133,6 +133,6 @@ public final class FindingsScreen {
     }
 
     private static void add(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        screen.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 }

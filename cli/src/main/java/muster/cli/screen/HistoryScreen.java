@@ -112,6 +112,6 @@ public final class HistoryScreen {
     }
 
     private static void paragraph(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside(label, 17, text)).append('\n');
+        screen.append(Paragraph.labelled(label, 17, text)).append('\n');
     }
 }

@@ -28,7 +28,7 @@ public final class LabScreen {
         status.members().stream()
                 .filter(member -> !member.running())
                 .forEach(member -> screen.append('\n')
-                        .append(Paragraph.beside("  " + member.name(), 6, member.describe()))
+                        .append(Paragraph.labelled("  " + member.name(), 6, member.describe()))
                         .append('\n'));
         screen.append("\n  To use tools of this machine: eval \"$(muster lab env)\", then\n");
         if (!status.endpoints().isEmpty()) {
@@ -38,7 +38,7 @@ public final class LabScreen {
                 .filter(member -> !member.relay().startsWith("unix:"))
                 .forEach(member ->
                         screen.append("    psql -p \"$PGPORT_%s\"\n".formatted(Paragraph.line(member.name()))));
-        if (status.passing()) {
+        if (status.ephemeral()) {
             screen.append("  A run brought it up and takes it down. To keep it: muster lab up\n");
         }
         return screen.toString();

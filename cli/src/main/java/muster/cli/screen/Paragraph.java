@@ -23,7 +23,7 @@ public final class Paragraph {
      * @param column the first column of the text, from 0
      * @param text the text
      */
-    public static String beside(String label, int column, String text) {
+    public static String labelled(String label, int column, String text) {
         StringBuilder block = new StringBuilder();
         String gap = " ".repeat(column);
         List<String> lines = wrap(text, COLUMNS - column);

@@ -49,8 +49,8 @@ public final class PlanScreen {
     }
 
     private static String describe(Plan plan) {
-        String foretold = plan.prediction().describe();
-        String sentence = Character.toUpperCase(foretold.charAt(0)) + foretold.substring(1) + ".";
+        String predicted = plan.prediction().describe();
+        String sentence = Character.toUpperCase(predicted.charAt(0)) + predicted.substring(1) + ".";
         if (plan.faults().isEmpty()) {
             return "Nothing is broken; what happens meanwhile is recorded.";
         }
@@ -80,6 +80,6 @@ public final class PlanScreen {
     }
 
     private static void add(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        screen.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 }

@@ -73,8 +73,8 @@ public final class PracticeScreen {
                 .append("\n\n");
         Stream.concat(result.moments().stream(), others.stream())
                 .sorted(Comparator.comparing(Moment::at))
-                .forEach(moment -> screen.append(
-                                Paragraph.beside("  %6s".formatted(ExamView.clock(moment.at())), COLUMN, moment.text()))
+                .forEach(moment -> screen.append(Paragraph.labelled(
+                                "  %6s".formatted(ExamView.clock(moment.at())), COLUMN, moment.text()))
                         .append('\n'));
         return screen.append("""
 

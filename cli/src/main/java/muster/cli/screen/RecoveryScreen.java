@@ -107,6 +107,6 @@ public final class RecoveryScreen {
     }
 
     private static void line(StringBuilder text, String label, String words) {
-        text.append(Paragraph.beside("  " + label, COLUMN, words)).append('\n');
+        text.append(Paragraph.labelled("  " + label, COLUMN, words)).append('\n');
     }
 }

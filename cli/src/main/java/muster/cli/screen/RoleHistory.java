@@ -63,10 +63,10 @@ public final class RoleHistory {
     /** Returns the text to print. */
     public String show() {
         StringBuilder screen = new StringBuilder();
-        letters.forEach((member, line) -> screen.append(Paragraph.beside("  " + member, COLUMN, line.toString()))
+        letters.forEach((member, line) -> screen.append(Paragraph.labelled("  " + member, COLUMN, line.toString()))
                 .append('\n'));
         for (int i = 0; i < changes.size(); i++) {
-            screen.append(Paragraph.beside(i == 0 ? "  changed" : "", COLUMN, changes.get(i)))
+            screen.append(Paragraph.labelled(i == 0 ? "  changed" : "", COLUMN, changes.get(i)))
                     .append('\n');
         }
         return screen.append("  %d s per letter: L leader, P primary, f follower, s standby, - none. q quits\n"

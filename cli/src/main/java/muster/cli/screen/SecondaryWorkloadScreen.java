@@ -21,12 +21,13 @@ final class SecondaryWorkloadScreen {
         screen.append("  ").append(style.strong("One timeline")).append(", seconds from the injection\n");
         for (Findings.Moment moment : findings.timeline()) {
             String when = "%9.2f".formatted(moment.at().toNanos() / 1e9);
-            screen.append(Paragraph.beside(when, MOMENT, "%s: %s".formatted(moment.of(), moment.text())))
+            screen.append(Paragraph.labelled(when, MOMENT, "%s: %s".formatted(moment.of(), moment.text())))
                     .append('\n');
         }
         screen.append('\n');
         for (Findings.SecondaryFindings secondary : findings.secondary()) {
-            screen.append(Paragraph.beside("  " + secondary.store(), COLUMN, describe(secondary, findings.zeroNanos())))
+            screen.append(Paragraph.labelled(
+                            "  " + secondary.store(), COLUMN, describe(secondary, findings.zeroNanos())))
                     .append('\n');
         }
         return screen.toString();

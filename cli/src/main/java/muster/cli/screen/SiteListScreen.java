@@ -93,6 +93,6 @@ public final class SiteListScreen {
     }
 
     private static void line(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        screen.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 }

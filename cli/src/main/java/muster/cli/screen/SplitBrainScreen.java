@@ -103,7 +103,8 @@ public final class SplitBrainScreen {
                 case WILL_HOLD -> "comes";
                 case FAILS -> "FAILS";
             };
-            screen.append(Paragraph.beside("    " + grade, COLUMN, precondition.name() + ": " + precondition.result()))
+            screen.append(Paragraph.labelled(
+                            "    " + grade, COLUMN, precondition.name() + ": " + precondition.result()))
                     .append('\n');
         }
         boolean fails = preconditions.stream().anyMatch(each -> each.state() == Precondition.State.FAILS);
@@ -161,7 +162,7 @@ public final class SplitBrainScreen {
                 case BROKEN -> "broken";
                 case UNDECIDED -> "undecided";
             };
-            String text = Paragraph.beside("  " + word, COLUMN + 2, proof.name() + ": " + proof.finding());
+            String text = Paragraph.labelled("  " + word, COLUMN + 2, proof.name() + ": " + proof.finding());
             screen.append(text.replaceFirst(word, style.verdict(word))).append('\n');
         }
         screen.append('\n');
@@ -189,7 +190,7 @@ public final class SplitBrainScreen {
                                         salvage.lost().size() == 1 ? "it" : "them",
                                         kept));
                 salvage.lost()
-                        .forEach(each -> screen.append(Paragraph.beside("    ", COLUMN, each.sentence()))
+                        .forEach(each -> screen.append(Paragraph.labelled("    ", COLUMN, each.sentence()))
                                 .append('\n'));
             }
             if (salvage.rows() > 0) {
@@ -236,7 +237,7 @@ public final class SplitBrainScreen {
             screen.append("  cannot be salvaged, and stays only in the kept copy of the loser's data\n");
             for (Unsalvageable each : differing) {
                 String name = each.database().isEmpty() ? each.name() : each.database() + ": " + each.name();
-                screen.append(Paragraph.beside(
+                screen.append(Paragraph.labelled(
                                 "    ",
                                 6,
                                 "%s: %s: %s%s".formatted(each.kind().describe(), name, each.state(), committed(each))))
@@ -261,6 +262,6 @@ public final class SplitBrainScreen {
     }
 
     private static void line(StringBuilder screen, String label, String text) {
-        screen.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        screen.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 }

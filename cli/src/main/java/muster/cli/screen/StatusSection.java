@@ -60,7 +60,7 @@ final class StatusSection {
     }
 
     private static void line(StringBuilder block, String label, String text) {
-        block.append(Paragraph.beside("  " + label, COLUMN, text)).append('\n');
+        block.append(Paragraph.labelled("  " + label, COLUMN, text)).append('\n');
     }
 
     /** Returns the text to print. */

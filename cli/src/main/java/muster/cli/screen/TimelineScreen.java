@@ -38,7 +38,7 @@ public final class TimelineScreen {
         if (!timeline.missing().isEmpty()) {
             screen.append('\n');
             timeline.missing()
-                    .forEach(missing -> screen.append(Paragraph.beside("  missing:", 11, missing))
+                    .forEach(missing -> screen.append(Paragraph.labelled("  missing:", 11, missing))
                             .append('\n'));
         }
         return screen.toString();
@@ -50,7 +50,7 @@ public final class TimelineScreen {
         String label = "%s%s%s".formatted(when, " ".repeat(Math.max(1, WHO - when.length())), who);
         Interval offset = event.clockOffset();
         String clock = offset == null ? "" : " (clock\u00a0%s)".formatted(milliseconds(offset));
-        return Paragraph.beside(label, WHAT, event.text() + clock);
+        return Paragraph.labelled(label, WHAT, event.text() + clock);
     }
 
     private static String source(Source source) {

@@ -24,8 +24,8 @@ public final class TourScreen {
         return "%n%s%n%s%n%s%n%n"
                 .formatted(
                         style.strong("%s: %s".formatted(number, Paragraph.line(title))),
-                        Paragraph.beside("  measured", COLUMN, result),
-                        Paragraph.beside("  learned", COLUMN, lesson));
+                        Paragraph.labelled("  measured", COLUMN, result),
+                        Paragraph.labelled("  learned", COLUMN, lesson));
     }
 
     /** Returns what to do next. */

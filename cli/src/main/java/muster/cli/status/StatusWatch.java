@@ -49,7 +49,7 @@ public record StatusWatch(
      */
     public int show(boolean repeatedly) throws InterruptedException {
         if (!repeatedly) {
-            return print(looks(), false);
+            return print(documents(), false);
         }
         try (StatusPage page = metrics == null ? null : new StatusPage(context, metrics)) {
             return format != StatusFormat.json
@@ -60,19 +60,19 @@ public record StatusWatch(
         }
     }
 
-    private List<StatusDocument> looks() throws InterruptedException {
-        List<StatusDocument> looks = new ArrayList<>();
+    private List<StatusDocument> documents() throws InterruptedException {
+        List<StatusDocument> documents = new ArrayList<>();
         for (StatusSource source : sources) {
-            looks.add(source.look(deadline));
+            documents.add(source.read(deadline));
         }
-        return looks;
+        return documents;
     }
 
     private int repeat(@Nullable StatusPage page) throws InterruptedException {
         while (true) {
-            List<StatusDocument> looks = looks();
-            print(looks, true);
-            publish(page, looks);
+            List<StatusDocument> documents = documents();
+            print(documents, true);
+            publish(page, documents);
             Thread.sleep(PERIOD);
         }
     }
@@ -80,45 +80,47 @@ public record StatusWatch(
     /** Redraws the screen in place. When the user ends it, the last status remains on the terminal. */
     private int redraw(@Nullable StatusPage page) throws InterruptedException {
         RoleHistory history = new RoleHistory();
-        List<StatusDocument> looks;
+        List<StatusDocument> documents;
         try (LiveDisplay screen = LiveDisplay.open(context.terminal().out())) {
             do {
-                looks = looks();
-                history.add(roles(looks), LocalTime.now(ZoneId.systemDefault()));
-                publish(page, looks);
-                screen.show(screens(looks) + "\n" + history.show());
+                documents = documents();
+                history.add(roles(documents), LocalTime.now(ZoneId.systemDefault()));
+                publish(page, documents);
+                screen.show(screens(documents) + "\n" + history.show());
             } while (!screen.ended(PERIOD));
         }
-        return print(looks, false);
+        return print(documents, false);
     }
 
-    private static void publish(@Nullable StatusPage page, List<StatusDocument> looks) {
+    private static void publish(@Nullable StatusPage page, List<StatusDocument> documents) {
         if (page != null) {
             page.show(
-                    looks.stream()
+                    documents.stream()
                             .map(StatusDocument::etcd)
                             .filter(Objects::nonNull)
                             .toList(),
-                    looks.stream().flatMap(StatusWatch::servers).toList());
+                    documents.stream().flatMap(StatusWatch::servers).toList());
         }
     }
 
-    private static Stream<PostgresStatus> servers(StatusDocument look) {
-        return look.postgres().stream().map(StatusDocument.Postgres::servers).filter(Objects::nonNull);
+    private static Stream<PostgresStatus> servers(StatusDocument document) {
+        return document.postgres().stream()
+                .map(StatusDocument.Postgres::servers)
+                .filter(Objects::nonNull);
     }
 
     /** Returns the role of each member and server. With several clusters, a name begins with that of its cluster. */
-    private static Map<String, String> roles(List<StatusDocument> looks) {
+    private static Map<String, String> roles(List<StatusDocument> documents) {
         Map<String, String> roles = new LinkedHashMap<>();
-        long clusters = looks.stream()
-                .mapToLong(look -> servers(look).count() + (look.etcd() == null ? 0 : 1))
+        long clusters = documents.stream()
+                .mapToLong(document -> servers(document).count() + (document.etcd() == null ? 0 : 1))
                 .sum();
-        for (StatusDocument look : looks) {
-            ClusterStatus etcd = look.etcd();
+        for (StatusDocument document : documents) {
+            ClusterStatus etcd = document.etcd();
             if (etcd != null) {
                 etcd.members().forEach(row -> roles.put(name(clusters, etcd.site(), row.member()), row.role()));
             }
-            servers(look)
+            servers(document)
                     .forEach(postgres -> postgres.servers()
                             .forEach(row -> roles.put(
                                     name(clusters, postgres.site(), row.server()),
@@ -131,20 +133,20 @@ public record StatusWatch(
         return clusters > 1 ? "%s %s".formatted(site, member) : member;
     }
 
-    private String screens(List<StatusDocument> looks) {
+    private String screens(List<StatusDocument> documents) {
         StatusScreen screen = new StatusScreen(context.terminal().outStyle(), format.wide());
-        return looks.stream().map(screen::show).collect(Collectors.joining("\n"));
+        return documents.stream().map(screen::show).collect(Collectors.joining("\n"));
     }
 
-    private int print(List<StatusDocument> looks, boolean repeatedly) {
+    private int print(List<StatusDocument> documents, boolean repeatedly) {
         Terminal terminal = context.terminal();
         if (format == StatusFormat.json) {
-            Object data = looks.size() == 1 ? looks.getFirst() : looks;
+            Object data = documents.size() == 1 ? documents.getFirst() : documents;
             terminal.out().println(repeatedly ? Codec.write(data) : Codec.writeIndented(data));
         } else {
-            terminal.out().print(screens(looks) + (repeatedly ? "\n" : ""));
+            terminal.out().print(screens(documents) + (repeatedly ? "\n" : ""));
         }
         terminal.out().flush();
-        return looks.stream().map(StatusDocument::exit).reduce(0, StoreStatuses::worse);
+        return documents.stream().map(StatusDocument::exit).reduce(0, StoreStatuses::worse);
     }
 }

@@ -208,7 +208,7 @@ final class ExpectWords {
                         workload.kind() == Workload.Kind.BANK && writes,
                         check,
                         "it needs a workload of kind bank that transfers");
-            case FaultEffective bites -> Optional.empty();
+            case FaultEffective effective -> Optional.empty();
             case RedundancyReturns returns -> Optional.empty();
             case SecondaryLostWrites secondary -> Optional.empty();
         };

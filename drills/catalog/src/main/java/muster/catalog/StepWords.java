@@ -82,12 +82,12 @@ final class StepWords {
             new ListShape<>("step", STEP),
             Optional.of(List.of()));
 
-    private static final Field<Action> ACT_DEED = new Field<>("do", "What is done.", ActionWords.SHAPE);
+    private static final Field<Action> ACTION = new Field<>("do", "What is done.", ActionWords.SHAPE);
 
-    private static final Field<Target> ACT_TARGET =
+    private static final Field<Target> ACTION_TARGET =
             new Field<>("target", "Member to act on, by its role before the fault.", TARGET);
 
-    private static final Field<Duration> ACT_WITHIN =
+    private static final Field<Duration> ACTION_WITHIN =
             new Field<>("within", "How long it may take; later is a run that could not go on.", QuantityFormat.LENGTH);
 
     private static final Field<Boolean> AWAIT_REDUNDANCY = new Field<>(
@@ -118,7 +118,7 @@ final class StepWords {
                     new ChoiceWord.Valued<>(
                             "action",
                             "Does what an operator would do; nothing undoes it.",
-                            new Fields<>(List.of(ACT_DEED, ACT_TARGET, ACT_WITHIN), StepWords::act),
+                            new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN), StepWords::action),
                             step -> step),
                     new ChoiceWord.Valued<>(
                             "await",
@@ -132,7 +132,7 @@ final class StepWords {
     static Duration longest(Step step) {
         return switch (step) {
             case Step.Steady steady -> steady.length();
-            case Step.Perform act -> act.within();
+            case Step.Perform action -> action.within();
             case Step.AwaitRedundancy await -> await.within();
             case Step.Inject inject -> {
                 Duration inner = longest(inject.steps());
@@ -159,8 +159,8 @@ final class StepWords {
         return Optional.of(new Step.Inject(values.get(INJECT_FAULT), values.get(INJECT_TARGET), holds, steps));
     }
 
-    private static Optional<Step> act(FieldValues values) {
-        return Optional.of(new Step.Perform(values.get(ACT_DEED), values.get(ACT_TARGET), values.get(ACT_WITHIN)));
+    private static Optional<Step> action(FieldValues values) {
+        return Optional.of(new Step.Perform(values.get(ACTION), values.get(ACTION_TARGET), values.get(ACTION_WITHIN)));
     }
 
     private static Optional<Step> await(FieldValues values) {

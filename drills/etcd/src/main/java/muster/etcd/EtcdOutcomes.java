@@ -18,7 +18,7 @@ final class EtcdOutcomes {
     private static final String TOO_MANY = "etcdserver: too many requests";
 
     /** Descriptions of gRPC that say less than their cause. */
-    private static final Set<String> UNTOLD = Set.of("io exception", "http2 exception");
+    private static final Set<String> VAGUE = Set.of("io exception", "http2 exception");
 
     /** The internal details that gRPC appends to its message when a connection fails during the TLS handshake. */
     private static final Pattern INNARDS = Pattern.compile("\\R?Channel Pipeline: \\[[^]]*]");
@@ -72,7 +72,7 @@ final class EtcdOutcomes {
     static String describe(Status status) {
         Throwable cause = status.getCause();
         String description = status.getDescription();
-        if (cause != null && (description == null || UNTOLD.contains(description))) {
+        if (cause != null && (description == null || VAGUE.contains(description))) {
             return describe(cause);
         }
         if (description == null) {

@@ -107,8 +107,8 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
         return switch (failed) {
             case StatusSample.MemberState state -> throw new IllegalStateException("no failure: " + state);
             case StatusSample.ConnectionRefused closed -> closed.why();
-            case StatusSample.TimedOut mute -> mute.why();
-            case StatusSample.InvalidResponse garbled -> garbled.why();
+            case StatusSample.TimedOut timedOut -> timedOut.why();
+            case StatusSample.InvalidResponse invalid -> invalid.why();
         };
     }
 }

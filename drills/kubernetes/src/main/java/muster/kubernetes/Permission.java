@@ -26,9 +26,9 @@ public record Permission(
     public static final String AGENT = "muster-agent";
 
     /** Required by read-only commands. The role {@code muster-look} grants them. */
-    public static final List<Permission> LOOK = inspect();
+    public static final List<Permission> READ_ONLY = inspect();
 
-    /** Required by drills in addition to {@link #LOOK}. The role {@code muster-drill} grants them. */
+    /** Required by drills in addition to {@link #READ_ONLY}. The role {@code muster-drill} grants them. */
     public static final List<Permission> DRILL = drill();
 
     /** Required for access to nodes through the node agent, whose manifest grants them. */

@@ -116,7 +116,7 @@ final class ManifestsTest {
     @Test
     @Order(4)
     void lookAccount_hasOnlyItsPermissions() throws InterruptedException {
-        assertThat(refused("muster-look", Permission.LOOK)).isEmpty();
+        assertThat(refused("muster-look", Permission.READ_ONLY)).isEmpty();
         List<Permission> more = new ArrayList<>(everybodysEnemies());
         Permission.DRILL.stream().filter(each -> !each.verb().equals("watch")).forEach(more::add);
         Permission.ENTER.stream().filter(each -> each.resource().contains("/")).forEach(more::add);
@@ -126,7 +126,7 @@ final class ManifestsTest {
     @Test
     @Order(5)
     void drillAccount_hasOnlyItsPermissions() throws InterruptedException {
-        List<Permission> needed = new ArrayList<>(Permission.LOOK);
+        List<Permission> needed = new ArrayList<>(Permission.READ_ONLY);
         needed.addAll(Permission.DRILL);
         needed.addAll(Permission.ENTER);
         assertThat(refused("muster-drill", needed)).isEmpty();

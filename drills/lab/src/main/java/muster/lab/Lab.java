@@ -39,29 +39,29 @@ public final class Lab {
      * @param lab the running lab
      * @param already true if it was already running with the same specification
      */
-    public record Raised(Lab lab, boolean already) {}
+    public record Started(Lab lab, boolean already) {}
 
     /**
      * Starts a lab and waits until every member is healthy, unless a lab with that specification is already
      * running. If anything fails, nothing remains.
      *
      * @param path the lab's folder; the files of an earlier lab in it are deleted
-     * @param passing true for an ephemeral lab, which ends with the run that started it; a permanent lab does not
+     * @param ephemeral true for an ephemeral lab, which ends with the run that started it; a permanent lab does not
      *     become ephemeral
      * @param progress receives a short description of each step
      * @throws UserException if a lab with another specification is running, if a required program is missing, or if
      *     the lab does not become healthy
      * @throws InterruptedException if this thread is interrupted; nothing remains
      */
-    public static Raised up(Path path, LabSpec shape, boolean passing, Consumer<String> progress)
+    public static Started up(Path path, LabSpec shape, boolean ephemeral, Consumer<String> progress)
             throws InterruptedException {
         LabFolder folder = new LabFolder(path);
         try (var _ = LabLock.take(folder, progress)) {
-            Optional<Lab> standing = find(path);
-            if (standing.isEmpty()) {
-                return new Raised(new LabStarter(folder, shape, progress).raise(passing), false);
+            Optional<Lab> running = find(path);
+            if (running.isEmpty()) {
+                return new Started(new LabStarter(folder, shape, progress).raise(ephemeral), false);
             }
-            Lab lab = standing.get();
+            Lab lab = running.get();
             if (!lab.facts.shape().serves(shape)) {
                 throw new UserException(
                         ErrorMessage.of(
@@ -71,7 +71,7 @@ public final class Lab {
                                 shape.describe()),
                         Suggestion.of("muster lab down && %s", shape.command()));
             }
-            return new Raised(lab.facts.passing() && !passing ? lab.stay() : lab, true);
+            return new Started(lab.facts.ephemeral() && !ephemeral ? lab.stay() : lab, true);
         }
     }
 
@@ -169,7 +169,7 @@ public final class Lab {
                 facts.etcdVersion(),
                 facts.postgresVersion(),
                 facts.since(),
-                facts.passing(),
+                facts.ephemeral(),
                 endpoints(),
                 facts.members().stream()
                         .filter(LabFacts.LabMember::postgres)
@@ -234,7 +234,7 @@ public final class Lab {
                 .run(ShellCommand.of("sh", script, verb, member.name()), START_LIMIT);
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("server-not-started", "%s does not start: %s", member.name(), result.complaint()),
+                    ErrorMessage.of("server-not-started", "%s does not start: %s", member.name(), result.errorText()),
                     Suggestion.of("muster lab logs %s", member.name()));
         }
         return result.describe();

@@ -27,7 +27,7 @@ final class LabAddresses {
     }
 
     /** Returns the URL of the second PostgreSQL server that is started on a copy of a server's data to inspect it. */
-    static URI remains(String name) {
+    static URI retainedServer(String name) {
         return URI.create("postgresql://%s:5433/muster".formatted(of(name)));
     }
 

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import muster.engine.history.FormatVersion;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataOn the type of the file systems for the members' data: {@code ext4}, or {@link #TMPFS} if at least one
  *     of them is a tmpfs; null if the members have no separate file systems
  * @param userNamespace true if an ordinary user started the lab, in a user namespace
- * @param passing true if the lab is ephemeral: it ends with the run that started it
+ * @param ephemeral true if the lab is ephemeral: it ends with the run that started it
  * @param etcdVersion such as {@code 3.4.23}; null without etcd
  * @param postgresVersion such as {@code 15.18}; null without PostgreSQL
  * @param since when the lab was started, by the wall clock
@@ -29,7 +30,7 @@ public record LabFacts(
         long clientPid,
         @Nullable String dataOn,
         boolean userNamespace,
-        boolean passing,
+        @JsonProperty("passing") boolean ephemeral,
         @Nullable String etcdVersion,
         @Nullable String postgresVersion,
         Instant since) {

@@ -41,7 +41,7 @@ public final class LabLock implements AutoCloseable {
         FileChannel channel = open(folder, file);
         boolean taken = false;
         try {
-            boolean said = false;
+            boolean announced = false;
             long giveUp = System.nanoTime() + LIMIT.toNanos();
             while (tryLock(channel) == null) {
                 if (System.nanoTime() > giveUp) {
@@ -52,9 +52,9 @@ public final class LabLock implements AutoCloseable {
                                     LIMIT.toSeconds()),
                             Suggestion.of("fuser -v %s shows which", file));
                 }
-                if (!said) {
+                if (!announced) {
                     progress.accept("waiting for another command that changes the lab");
-                    said = true;
+                    announced = true;
                 }
                 Thread.sleep(PAUSE);
             }

@@ -52,7 +52,7 @@ final class LabServerFaults {
                         command("restored", member));
             case ResolvedFault.LoseDisk _ -> throw LabSite.noDisk(member);
             case ResolvedFault.Reboot _, ResolvedFault.PowerCut _ -> throw LabSite.noReboot(member);
-            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw LabSite.noFate(member);
+            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw LabSite.noSharedNode(member);
             case ResolvedFault.Switchover _ -> throw LabSite.noManager(member);
             case ResolvedFault.ByHand _ -> throw LabSite.noTimer(member);
             case ResolvedFault.FillDisk _ -> disks.fill(member);
@@ -83,8 +83,8 @@ final class LabServerFaults {
     }
 
     /** What an act means on a server. */
-    ShellCommand script(ResolvedAction act) {
-        return switch (act) {
+    ShellCommand script(ResolvedAction action) {
+        return switch (action) {
             case ResolvedAction.Promote promote -> command("promote", promote.member());
             case ResolvedAction.Rejoin rejoin -> command("rejoin", rejoin.member());
             case ResolvedAction.Rebuild rebuild -> command("rebuild", rebuild.member());
@@ -97,13 +97,13 @@ final class LabServerFaults {
                                 replace.member().name()),
                         "say rebuild in the drill");
             case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
-                throw LabSite.noDisk(act.member());
+                throw LabSite.noDisk(action.member());
         };
     }
 
-    RetainedData remains(Member member) {
+    RetainedData retainedData(Member member) {
         return new RetainedData(
-                new Member(member.name(), member.node(), LabAddresses.remains(member.name())),
+                new Member(member.name(), member.node(), LabAddresses.retainedServer(member.name())),
                 since -> command("remains", member).with(since),
                 copy -> command("remains-serve", member).with(copy),
                 command("remains-end", member));
@@ -113,9 +113,12 @@ final class LabServerFaults {
         return command(verb, configure.member()).with(configure.lines());
     }
 
-    private FaultScripts scripts(Member member, String inject, String bit, String heal) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal) {
         return new FaultScripts(
-                command(inject, member), command(bit, member), command(heal, member), command("well", member));
+                command(inject, member),
+                command(verifyInjected, member),
+                command(heal, member),
+                command("well", member));
     }
 
     private FaultScripts thenRejoin(Member member, FaultScripts filter) {

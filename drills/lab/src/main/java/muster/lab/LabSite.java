@@ -115,11 +115,11 @@ public final class LabSite implements Site {
     }
 
     @Override
-    public ShellCommand script(ResolvedAction act) {
+    public ShellCommand script(ResolvedAction action) {
         if (postgres) {
-            return serverFaults().script(act);
+            return serverFaults().script(action);
         }
-        return switch (act) {
+        return switch (action) {
             case ResolvedAction.Replace replace -> replace("replace", replace.member());
             case ResolvedAction.Promote promote -> throw unknown(promote, "promote");
             case ResolvedAction.Rejoin rejoin -> throw unknown(rejoin, "rejoin");
@@ -131,19 +131,19 @@ public final class LabSite implements Site {
         };
     }
 
-    private static UserException unknown(ResolvedAction act, String word) {
+    private static UserException unknown(ResolvedAction action, String word) {
         return new UserException(
                 ErrorMessage.of(
                         "action-not-possible",
                         "%s: the lab does not support the action %s on etcd",
-                        act.member().name(),
+                        action.member().name(),
                         word),
                 "muster drills");
     }
 
     @Override
-    public Optional<RetainedData> remains(Member member) {
-        return postgres ? Optional.of(serverFaults().remains(member)) : Optional.empty();
+    public Optional<RetainedData> retainedData(Member member) {
+        return postgres ? Optional.of(serverFaults().retainedData(member)) : Optional.empty();
     }
 
     @Override
@@ -153,7 +153,7 @@ public final class LabSite implements Site {
     }
 
     @Override
-    public GuardConfig guarding(String node) {
+    public GuardConfig guardConfig(String node) {
         String member = facts.members().stream()
                 .filter(each -> each.node().equals(node))
                 .map(LabFacts.LabMember::name)
@@ -207,7 +207,7 @@ public final class LabSite implements Site {
             case ResolvedFault.LoseDisk lose -> throw noDisk(lose.member());
             case ResolvedFault.Reboot reboot -> throw noReboot(reboot.member());
             case ResolvedFault.PowerCut cut -> throw noReboot(cut.member());
-            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw noFate(fault.member());
+            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw noSharedNode(fault.member());
             case ResolvedFault.Switchover _ -> throw noManager(fault.member());
             case ResolvedFault.ByHand _ -> throw noTimer(fault.member());
             case ResolvedFault.FillQuota fill ->
@@ -265,7 +265,7 @@ public final class LabSite implements Site {
     }
 
     /** Each of its nodes holds one server and nothing else. */
-    static UserException noFate(Member member) {
+    static UserException noSharedNode(Member member) {
         return new UserException(
                 ErrorMessage.of(
                         "fault-not-possible",

@@ -35,7 +35,7 @@ final class LabStarter {
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(45);
     private static final Duration PASSWORD_LIMIT = Duration.ofSeconds(15);
     private static final Duration HEALTH_PAUSE = Duration.ofMillis(20);
-    private static final Duration LOOK_PAUSE = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final LabFolder folder;
     private final LabSpec shape;
@@ -59,10 +59,10 @@ final class LabStarter {
     }
 
     /** Starts the lab. If another process takes a port that was free, as another lab can, it starts again with other ports. */
-    Lab raise(boolean passing) throws InterruptedException {
+    Lab raise(boolean ephemeral) throws InterruptedException {
         for (int left = PORT_ROUNDS; ; left--) {
             try {
-                return raiseOnce(passing);
+                return raiseOnce(ephemeral);
             } catch (UserException e) {
                 if (left == 1 || !e.code().equals(PORT_TAKEN)) {
                     throw e;
@@ -71,7 +71,7 @@ final class LabStarter {
         }
     }
 
-    private Lab raiseOnce(boolean passing) throws InterruptedException {
+    private Lab raiseOnce(boolean ephemeral) throws InterruptedException {
         Requirements.check(shape);
         ServerVersions versions = ServerVersions.of(shape);
         Map<String, Integer> ports = relayPorts.apply(shape.servers());
@@ -82,22 +82,22 @@ final class LabStarter {
             folder.writeSecret(folder.passwords(), HostTools.passwordFile(ports.values(), password));
         }
         progress.accept("making %d network namespaces".formatted(shape.names().size() + 2));
-        LabBootstrap unshared = new LabBootstrap(start());
+        LabBootstrap bootstrap = new LabBootstrap(start());
         boolean done = false;
         try {
-            Told told = told(unshared);
+            BootstrapOutput bootstrapOutput = bootstrapOutput(bootstrap);
             progress.accept("waiting for " + versions.awaited(shape));
-            LabFacts facts = facts(unshared, told, ports, versions, passing);
-            awaitHealth(unshared, facts);
+            LabFacts facts = facts(bootstrap, bootstrapOutput, ports, versions, ephemeral);
+            awaitHealth(bootstrap, facts);
             allowHostTools(facts);
             folder.write(folder.facts(), Codec.writeIndented(facts));
             folder.write(folder.enter(), facts.enter());
-            unshared.letStay();
+            bootstrap.letStay();
             done = true;
             return new Lab(folder, facts);
         } finally {
             if (!done) {
-                unshared.end();
+                bootstrap.end();
                 folder.delete();
             }
         }
@@ -124,7 +124,7 @@ final class LabStarter {
      *     namespace
      * @param kinds the types of the file systems for the members' data; empty if there are no separate ones
      */
-    private record Told(Map<String, Long> holders, Set<String> kinds) {
+    private record BootstrapOutput(Map<String, Long> holders, Set<String> kinds) {
 
         /**
          * Returns {@code tmpfs} if at least one of them is a tmpfs, and otherwise their type; null if there are
@@ -139,17 +139,17 @@ final class LabStarter {
     }
 
     /** Reads the output of the first process until it is ready. */
-    private Told told(LabBootstrap unshared) throws InterruptedException {
+    private BootstrapOutput bootstrapOutput(LabBootstrap bootstrap) throws InterruptedException {
         Map<String, Long> holders = new HashMap<>();
         Set<String> kinds = new HashSet<>();
         var late = new AtomicBoolean();
-        var watchdog = Thread.ofVirtual().start(() -> killAfter(unshared, NETWORK_LIMIT, late));
-        BufferedReader told = unshared.process().inputReader();
+        var watchdog = Thread.ofVirtual().start(() -> killAfter(bootstrap, NETWORK_LIMIT, late));
+        BufferedReader bootstrapOutput = bootstrap.process().inputReader();
         try {
-            for (String line = told.readLine(); line != null; line = told.readLine()) {
+            for (String line = bootstrapOutput.readLine(); line != null; line = bootstrapOutput.readLine()) {
                 String[] words = line.split(" ", -1);
                 if (words[0].equals("ready")) {
-                    return new Told(holders, kinds);
+                    return new BootstrapOutput(holders, kinds);
                 }
                 if (words[0].equals("node")) {
                     holders.put(words[1], Long.valueOf(words[2]));
@@ -174,11 +174,11 @@ final class LabStarter {
         throw exitReason();
     }
 
-    private static void killAfter(LabBootstrap unshared, Duration limit, AtomicBoolean late) {
+    private static void killAfter(LabBootstrap bootstrap, Duration limit, AtomicBoolean late) {
         try {
-            if (!unshared.process().waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!bootstrap.process().waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
                 late.set(true);
-                unshared.kill();
+                bootstrap.kill();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -203,19 +203,19 @@ final class LabStarter {
                 "muster doctor shows what this machine lacks");
     }
 
-    private void awaitHealth(LabBootstrap unshared, LabFacts facts) throws InterruptedException {
+    private void awaitHealth(LabBootstrap bootstrap, LabFacts facts) throws InterruptedException {
         long giveUp = System.nanoTime() + HEALTH_LIMIT.toNanos();
-        long nextLook = System.nanoTime() + LOOK_PAUSE.toNanos();
+        long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
         LabHealth health = new LabHealth(folder, facts.first());
         for (LabFacts.LabMember member : facts.members()) {
             String name = member.name();
             while (!health.healthy(member)) {
-                if (!unshared.process().isAlive()) {
+                if (!bootstrap.process().isAlive()) {
                     throw exitReason();
                 }
-                if (System.nanoTime() > nextLook) {
-                    requireRunning(unshared);
-                    nextLook = System.nanoTime() + LOOK_PAUSE.toNanos();
+                if (System.nanoTime() > nextPoll) {
+                    requireRunning(bootstrap);
+                    nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
                 }
                 if (System.nanoTime() > giveUp) {
                     throw unhealthy("%s is not healthy after %d s".formatted(name, HEALTH_LIMIT.toSeconds()), name);
@@ -226,9 +226,9 @@ final class LabStarter {
     }
 
     /** If a member has ended, the others would wait for it until the timeout. */
-    private void requireRunning(LabBootstrap unshared) {
+    private void requireRunning(LabBootstrap bootstrap) {
         for (String name : shape.names()) {
-            if (ProcessTable.withArgument(folder.argument(name), unshared.pid().orElse(0L))
+            if (ProcessTable.withArgument(folder.argument(name), bootstrap.pid().orElse(0L))
                     .isEmpty()) {
                 throw unhealthy(name + " ended while the lab came up", name);
             }
@@ -273,21 +273,25 @@ final class LabStarter {
     }
 
     private LabFacts facts(
-            LabBootstrap unshared, Told told, Map<String, Integer> ports, ServerVersions versions, boolean passing) {
-        FirstProcess first = unshared.first();
+            LabBootstrap bootstrap,
+            BootstrapOutput bootstrapOutput,
+            Map<String, Integer> ports,
+            ServerVersions versions,
+            boolean ephemeral) {
+        FirstProcess first = bootstrap.first();
         Map<Long, Long> outer = ProcessTable.childrenByInnerPid(first.pid());
         List<LabFacts.LabMember> members = new ArrayList<>();
         for (String name : shape.names()) {
-            members.add(new LabFacts.LabMember(name, outer(told.holders(), outer, name), ports.get(name)));
+            members.add(new LabFacts.LabMember(name, outer(bootstrapOutput.holders(), outer, name), ports.get(name)));
         }
         return new LabFacts(
                 first,
                 shape,
                 members,
-                outer(told.holders(), outer, "client"),
-                told.dataOn(),
+                outer(bootstrapOutput.holders(), outer, "client"),
+                bootstrapOutput.dataOn(),
                 Namespaces.ordinaryUser(),
-                passing,
+                ephemeral,
                 versions.etcd(),
                 versions.postgres(),
                 Instant.now().truncatedTo(ChronoUnit.SECONDS));

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcdVersion such as {@code 3.4.23}; null without etcd
  * @param postgresVersion such as {@code 15.18}; null without PostgreSQL
  * @param since when the lab was started, by the wall clock
- * @param passing true if the lab is ephemeral: it ends with the run that started it
+ * @param ephemeral true if the lab is ephemeral: it ends with the run that started it
  * @param endpoints the endpoints for etcdctl: {@code unix:///…/lab/relays/m1,…}; empty without etcd
  * @param connections the URL of each PostgreSQL server for psql:
  *     {@code postgresql://muster@127.0.0.1:25431/muster}; psql also needs the password file that {@code muster lab env}
@@ -23,7 +24,7 @@ public record LabStatus(
         @Nullable String etcdVersion,
         @Nullable String postgresVersion,
         Instant since,
-        boolean passing,
+        @JsonProperty("passing") boolean ephemeral,
         String endpoints,
         List<String> connections,
         List<MemberState> members) {

@@ -69,7 +69,7 @@ final class LabEndTest {
     void newLab_replacesTheRemainsOfAKilledOne() throws Exception {
         FirstProcess old = up(LabSpec.USUAL).facts().first();
         old.end();
-        Lab.Raised raised = Lab.up(folder(), LabSpec.USUAL, false, text -> {});
+        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, false, text -> {});
         assertThat(raised.already()).isFalse();
         assertThat(raised.lab().facts().first()).isNotEqualTo(old);
         assertThat(raised.lab().status().complete()).isTrue();
@@ -99,18 +99,18 @@ final class LabEndTest {
 
     @Test
     void ephemeralLab_becomesPermanentOnRequest() throws InterruptedException {
-        assertThat(up(LabSpec.USUAL).facts().passing()).isTrue();
+        assertThat(up(LabSpec.USUAL).facts().ephemeral()).isTrue();
         assertThat(Lab.up(folder(), LabSpec.USUAL, false, text -> {})
                         .lab()
                         .facts()
-                        .passing())
+                        .ephemeral())
                 .isFalse();
         assertThat(Lab.up(folder(), LabSpec.USUAL, true, text -> {})
                         .lab()
                         .facts()
-                        .passing())
+                        .ephemeral())
                 .isFalse();
-        assertThat(Lab.require(folder()).facts().passing()).isFalse();
+        assertThat(Lab.require(folder()).facts().ephemeral()).isFalse();
     }
 
     @Test

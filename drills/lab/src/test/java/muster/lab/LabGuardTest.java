@@ -96,7 +96,7 @@ final class LabGuardTest {
     void interruptedArming_neitherBlocksNorRecovers() throws InterruptedException {
         Member member = site().members().getFirst();
         guard(member, "acquire", "a", "1500", "a drill");
-        String alarm = site().guarding(member.node()).alarm().text() + "\nkill -s KILL $PPID";
+        String alarm = site().guardConfig(member.node()).alarm().text() + "\nkill -s KILL $PPID";
         assertThat(arm(member, "half", "a", 100, alarm).ok()).isFalse();
         assertThat(guard(member, "inject", "half", "a", "echo ran").exit()).isEqualTo(REFUSED);
         guard(member, "release", "a");
@@ -287,7 +287,7 @@ final class LabGuardTest {
                 fault,
                 token,
                 centiseconds,
-                site().guarding(member.node()).alarm().text());
+                site().guardConfig(member.node()).alarm().text());
     }
 
     private static Shell.Result arm(Member member, String fault, String token, int centiseconds, String alarm)
@@ -309,7 +309,8 @@ final class LabGuardTest {
     }
 
     private static Shell.Result guard(Member member, String verb, String... arguments) throws InterruptedException {
-        return run(member, site().guarding(member.node()).command().with(verb).with(arguments));
+        return run(
+                member, site().guardConfig(member.node()).command().with(verb).with(arguments));
     }
 
     private static Shell.Result run(Member member, String script) throws InterruptedException {

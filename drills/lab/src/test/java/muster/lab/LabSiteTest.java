@@ -69,7 +69,7 @@ final class LabSiteTest extends SiteContract {
                 run(member, linked.scripts(new ResolvedFault.Kill(member)).verifyRecovered());
 
         assertThat(found.ok()).as(found.describe()).isTrue();
-        assertThat(linked.guarding("n1")).isEqualTo(site().guarding("n1"));
+        assertThat(linked.guardConfig("n1")).isEqualTo(site().guardConfig("n1"));
     }
 
     @Test

@@ -38,7 +38,7 @@ final class LabTest {
 
     @BeforeAll
     static void up() throws InterruptedException {
-        Lab.Raised raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
+        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
         assertThat(raised.already()).isFalse();
     }
 
@@ -93,7 +93,7 @@ final class LabTest {
     @Test
     void up_withTheSameSpecKeepsTheLab() throws InterruptedException {
         FirstProcess before = lab().facts().first();
-        Lab.Raised raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
+        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
         assertThat(raised.already()).isTrue();
         assertThat(raised.lab().facts().first()).isEqualTo(before);
     }

@@ -33,7 +33,7 @@ final class DecisionRecord {
     private record Page(
             Drill drill,
             Findings findings,
-            RunbookFacts lessons,
+            RunbookFacts runbookFacts,
             String day,
             RunOptions options,
             String outcome,
@@ -42,16 +42,16 @@ final class DecisionRecord {
 
     static String of(Report report) {
         Findings findings = report.findings();
-        RunbookFacts lessons = new RunbookFacts(report);
+        RunbookFacts runbookFacts = new RunbookFacts(report);
         Page page = new Page(
                 report.drill(),
                 findings,
-                lessons,
+                runbookFacts,
                 DAY.format(findings.facts().started()),
                 RunOptions.of(report.drill().decision(), findings),
                 outcome(findings),
                 because(findings),
-                consequences(findings, lessons));
+                consequences(findings, runbookFacts));
         return TEMPLATE.fill(page, Map.of());
     }
 
@@ -81,7 +81,7 @@ final class DecisionRecord {
         return lines.isEmpty() ? List.of("The run judged nothing.") : lines;
     }
 
-    private static List<String> consequences(Findings findings, RunbookFacts lessons) {
+    private static List<String> consequences(Findings findings, RunbookFacts runbookFacts) {
         List<String> lines = new ArrayList<>();
         Accounts accounts = findings.accounts();
         if (accounts.readBack() && accounts.lost() == 0 && accounts.found() > 0) {
@@ -96,7 +96,7 @@ final class DecisionRecord {
                                     : Quantities.grouped(accounts.lost()) + " acknowledged writes were"));
         }
         lines.add("Bad, because clients must live through this time without writes: %s."
-                .formatted(lessons.gap("writes")));
+                .formatted(runbookFacts.gap("writes")));
         if (accounts.unknown() > 0) {
             lines.add(
                     "Bad, because %s ended without an answer: clients must be able to repeat a write, or to look whether it was applied."

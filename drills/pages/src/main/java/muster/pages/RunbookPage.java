@@ -16,7 +16,7 @@ final class RunbookPage {
     private RunbookPage() {}
 
     /** The values for the template. */
-    private record Page(String site, boolean notes, RunbookGuide guide, Findings findings, RunbookFacts lessons) {}
+    private record Page(String site, boolean notes, RunbookGuide guide, Findings findings, RunbookFacts runbookFacts) {}
 
     static String of(Report report) {
         SiteKind kind = SiteKind.ofRun(report.drill(), report.findings());

@@ -151,7 +151,7 @@ public final class HostCluster implements RegisteredSite {
             Duration copying = faults.require(hostSite);
             List<PostgresHost> servers = new ArrayList<>();
             for (PostgresHost host : postgresHosts()) {
-                int port = nodeAccess.forward(host.server().node(), HostPostgresSite.REMAINS);
+                int port = nodeAccess.forward(host.server().node(), HostPostgresSite.RETAINED_SOCKET);
                 servers.add(new PostgresHost(
                         host.server(),
                         URI.create("postgresql://%s@127.0.0.1:%d/postgres?sslmode=disable"

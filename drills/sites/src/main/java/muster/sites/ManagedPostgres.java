@@ -69,7 +69,7 @@ final class ManagedPostgres {
     /** Opens a healthy cluster for a drill. */
     OpenCluster fit(ManagedCluster kept, Drill drill, FaultPolicy policy) throws InterruptedException {
         PostgresGroup group = kept.group();
-        requireOwnLever(group, drill);
+        requireManagerSwitchover(group, drill);
         requireWell(kept);
         ManagerSwitchover fault = resolve(group);
         if (fault instanceof CloudNativePgSwitchoverFault && !drill.injects().isEmpty()) {
@@ -140,7 +140,7 @@ final class ManagedPostgres {
         return cluster.identity().name();
     }
 
-    private void requireOwnLever(PostgresGroup group, Drill drill) {
+    private void requireManagerSwitchover(PostgresGroup group, Drill drill) {
         Optional<String> known = group.manager().drill();
         // Reject the drill of another manager, even though its fault is the same. Its report would describe that
         // manager.

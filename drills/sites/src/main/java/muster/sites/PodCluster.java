@@ -32,10 +32,10 @@ public final class PodCluster {
     private static final int PORT = 5432;
 
     /** The port of a server that runs on a retained copy of the data. The servers' script sets it. */
-    private static final int REMAINS_PORT = 5433;
+    private static final int RETAINED_PORT = 5433;
 
     private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final int QUESTIONS = 5;
+    private static final int PROBES = 5;
 
     private final PodSite.PodPlace cluster;
     private final PodSearch search;
@@ -78,15 +78,15 @@ public final class PodCluster {
     }
 
     /** Creates the site after the servers have been queried. */
-    interface Siting {
+    interface SiteFactory {
         Site of(PostgresStore store) throws InterruptedException;
     }
 
     /** Creates the site for a store. Closes the store if this fails. */
-    static OpenCluster withSite(PostgresStore store, Siting siting) throws InterruptedException {
+    static OpenCluster withSite(PostgresStore store, SiteFactory siteFactory) throws InterruptedException {
         boolean fit = false;
         try {
-            Site site = siting.of(store);
+            Site site = siteFactory.of(store);
             fit = true;
             return new OpenCluster(site, store);
         } finally {
@@ -123,7 +123,7 @@ public final class PodCluster {
         // All pods use the same Secret.
         String password = new PodExec(nodeAccess).password(pods.getFirst());
         for (ServerPod pod : pods) {
-            servers.add(new PodServer(pod, tunnel(pod, PORT), tunnel(pod, REMAINS_PORT)));
+            servers.add(new PodServer(pod, tunnel(pod, PORT), tunnel(pod, RETAINED_PORT)));
         }
         return new PostgresAccess(ROLE, password);
     }
@@ -149,7 +149,7 @@ public final class PodCluster {
     /** Returns the median duration of a status query, over all servers. */
     static Duration median(PostgresStore store, List<Member> members) throws InterruptedException {
         List<Long> nanos = new ArrayList<>();
-        for (int round = 0; round < QUESTIONS; round++) {
+        for (int round = 0; round < PROBES; round++) {
             for (Member member : members) {
                 StatusSample sample = store.inspect(member, System.nanoTime(), DEADLINE);
                 nanos.add(sample.answeredNanos() - sample.askedNanos());

@@ -51,7 +51,7 @@ public record Elections(int atMost) implements Check {
         int earlier = (int) Math.max(
                 0,
                 terms.terms().stream()
-                                .filter(reign -> reign.fromNanos() < fault)
+                                .filter(leaderTerm -> leaderTerm.fromNanos() < fault)
                                 .count()
                         - 1);
         List<LeaderTerm> since = terms.terms().subList(earlier, terms.terms().size());
@@ -78,13 +78,13 @@ public record Elections(int atMost) implements Check {
                 ? "%d (%s %d)".formatted(elections, term, firstTerm)
                 : "%d (%s %d → %d)".formatted(elections, term, firstTerm, lastTerm);
         List<String> witness = terms.stream()
-                .map(reign -> "%s led in %s %d from %s to %s"
+                .map(leaderTerm -> "%s led in %s %d from %s to %s"
                         .formatted(
-                                reign.leader(),
+                                leaderTerm.leader(),
                                 term,
-                                reign.term(),
-                                Quantities.moment(reign.fromNanos()),
-                                Quantities.moment(reign.toNanos())))
+                                leaderTerm.term(),
+                                Quantities.moment(leaderTerm.fromNanos()),
+                                Quantities.moment(leaderTerm.toNanos())))
                 .toList();
         if (elections > atMost) {
             return new Verdict.Broken(

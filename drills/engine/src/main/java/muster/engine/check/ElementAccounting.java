@@ -61,7 +61,7 @@ public record ElementAccounting(
     /** Collects the figures of the accounting. */
     private static final class Counting {
         private final boolean readBack;
-        private final RecoveredWrites standing;
+        private final RecoveredWrites inStore;
         private final OperationList.Selection acknowledged;
         private final OperationList.Selection lost;
         private final OperationList.Selection recovered;
@@ -73,7 +73,7 @@ public record ElementAccounting(
 
         Counting(Evidence evidence, OperationList calls) {
             readBack = evidence.readBack();
-            standing = evidence.state();
+            inStore = evidence.state();
             acknowledged = calls.select();
             lost = calls.select();
             recovered = calls.select();
@@ -84,7 +84,7 @@ public record ElementAccounting(
         void enter(OperationList element, int insert, OperationList reads) {
             attempted++;
             boolean wrote = element.wrote(insert);
-            long copies = readBack ? standing.copies(element.id(insert)) : 0;
+            long copies = readBack ? inStore.copies(element.id(insert)) : 0;
             if (wrote) {
                 acknowledged.add(element, insert);
                 if (readBack && copies == 0) {

@@ -34,22 +34,24 @@ public record LostWrites(long allowed) implements Check {
     @Override
     public Verdict evaluate(Evidence evidence) {
         WriteAccounting accounts = WriteAccounting.of(evidence);
-        long told = (long) accounts.acknowledged().size()
+        long acknowledgedCount = (long) accounts.acknowledged().size()
                 + accounts.acknowledgedLate().size();
         if (!accounts.readBack()) {
             return new Verdict.Undecided("not measured", "The writes were not read back after recovery.");
         }
-        if (told == 0) {
+        if (acknowledgedCount == 0) {
             return new Verdict.Undecided("not measured", "No write was acknowledged, so that none could be lost.");
         }
         OperationList all = accounts.missing();
         OperationList missing = all.where(index -> !all.acknowledgedLocally(index));
-        String measured = "%s of %s".formatted(Quantities.grouped(missing.size()), Quantities.grouped(told));
+        String measured =
+                "%s of %s".formatted(Quantities.grouped(missing.size()), Quantities.grouped(acknowledgedCount));
         String warned = warned(accounts);
         if (missing.size() > allowed
                 || !accounts.resurrected().isEmpty()
                 || !accounts.duplicated().isEmpty()) {
-            return new Verdict.Broken(measured, why(accounts, missing, told) + warned, witness(accounts, missing));
+            return new Verdict.Broken(
+                    measured, why(accounts, missing, acknowledgedCount) + warned, witness(accounts, missing));
         }
         return IncompleteRun.judged(
                 evidence,
@@ -57,7 +59,7 @@ public record LostWrites(long allowed) implements Check {
                         measured,
                         (missing.isEmpty()
                                         ? "Each of %s is in the store."
-                                                .formatted(Quantities.count(told, "acknowledged write"))
+                                                .formatted(Quantities.count(acknowledgedCount, "acknowledged write"))
                                         : "%s not in the store%s; %d allowed."
                                                 .formatted(
                                                         Quantities.count(missing.size(), "acknowledged write"),
@@ -66,15 +68,15 @@ public record LostWrites(long allowed) implements Check {
                                 + warned));
     }
 
-    private static String why(WriteAccounting accounts, OperationList missing, long told) {
+    private static String why(WriteAccounting accounts, OperationList missing, long acknowledgedCount) {
         List<String> parts = new ArrayList<>();
         if (!missing.isEmpty()) {
             parts.add("%s of %s not in the store%s"
                     .formatted(
                             Quantities.grouped(missing.size()),
-                            told == 1
+                            acknowledgedCount == 1
                                     ? "1 acknowledged write is"
-                                    : Quantities.grouped(told) + " acknowledged writes are",
+                                    : Quantities.grouped(acknowledgedCount) + " acknowledged writes are",
                             diverged(accounts, missing)));
         }
         if (!accounts.resurrected().isEmpty()) {

@@ -30,7 +30,7 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         }
         List<Evidence.FaultRecord> bitten = evidence.faults().stream()
                 .filter(fault -> fault.verified() != null)
-                .sorted(Comparator.comparingLong(fault -> bitNanos(fault)))
+                .sorted(Comparator.comparingLong(fault -> effectiveNanos(fault)))
                 .toList();
         int voters = evidence.facts().members().size();
         int fatal = voters - new Quorum(voters, voters).needed() + 1;
@@ -39,7 +39,7 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         for (Evidence.FaultRecord fault : bitten) {
             if (!dead.contains(fault.member())) {
                 dead.add(fault.member());
-                from = bitNanos(fault);
+                from = effectiveNanos(fault);
             }
             if (dead.size() == fatal) {
                 break;
@@ -52,15 +52,15 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         if (to <= from) {
             return Optional.empty();
         }
-        Set<String> harmed = bitten.stream().map(Evidence.FaultRecord::member).collect(Collectors.toSet());
+        Set<String> affected = bitten.stream().map(Evidence.FaultRecord::member).collect(Collectors.toSet());
         List<String> survivors = evidence.facts().members().stream()
                 .map(Member::name)
-                .filter(name -> !harmed.contains(name))
+                .filter(name -> !affected.contains(name))
                 .toList();
-        return Optional.of(new QuorumLoss(new Interval(from, to), harmed, survivors));
+        return Optional.of(new QuorumLoss(new Interval(from, to), affected, survivors));
     }
 
-    private static long bitNanos(Evidence.FaultRecord fault) {
+    private static long effectiveNanos(Evidence.FaultRecord fault) {
         return Objects.requireNonNull(fault.verified()).toNanos();
     }
 

@@ -50,15 +50,15 @@ public record RestoredToSnapshot() implements Check {
     }
 
     private static Verdict evaluate(Evidence evidence, WriteAccounting accounts, Interval saved, Interval restored) {
-        BitSet standing = accounts.found().ids();
+        BitSet inStore = accounts.found().ids();
         OperationList before = between(accounts, Long.MIN_VALUE, saved.fromNanos());
         OperationList after = between(accounts, saved.toNanos(), restored.fromNanos());
         OperationList early = between(accounts, Long.MIN_VALUE, saved.toNanos());
         OperationList meanwhile = early.where(index -> early.returnNanos(index) > saved.fromNanos());
         OperationList since = between(accounts, restored.toNanos(), Long.MAX_VALUE);
-        OperationList gone = state(after, standing, false);
-        OperationList lost = state(before.and(since), standing, false);
-        OperationList kept = state(after, standing, true);
+        OperationList gone = state(after, inStore, false);
+        OperationList lost = state(before.and(since), inStore, false);
+        OperationList kept = state(after, inStore, true);
         String measured = "%s gone of %s after it, %s of %s others"
                 .formatted(
                         Quantities.grouped(gone.size()),
@@ -85,15 +85,15 @@ public record RestoredToSnapshot() implements Check {
                                         Quantities.count(gone.size(), "acknowledged write"),
                                         gone.getFirst().id(),
                                         gone.getLast().id(),
-                                        either(meanwhile, standing))));
+                                        either(meanwhile, inStore))));
     }
 
     /**
      * Describes the writes acknowledged while the snapshot was saved. The snapshot has only some of them, depending on the moment that it
      * represents.
      */
-    private static String either(OperationList meanwhile, BitSet standing) {
-        long gone = state(meanwhile, standing, false).size();
+    private static String either(OperationList meanwhile, BitSet inStore) {
+        long gone = state(meanwhile, inStore, false).size();
         return meanwhile.isEmpty()
                 ? ""
                 : ", and %s of %s acknowledged while it was saved"
@@ -109,15 +109,15 @@ public record RestoredToSnapshot() implements Check {
     }
 
     /** Returns the writes that the store has, or those that it does not have. */
-    private static OperationList state(OperationList ops, BitSet standing, boolean wanted) {
-        return ops.where(index -> standing.get(Math.toIntExact(ops.id(index))) == wanted);
+    private static OperationList state(OperationList ops, BitSet inStore, boolean wanted) {
+        return ops.where(index -> inStore.get(Math.toIntExact(ops.id(index))) == wanted);
     }
 
     private static Optional<Interval> done(Evidence evidence, String word) {
         return evidence.events(Event.ActionStarted.class).stream()
-                .filter(act -> act.action().equals(word))
-                .flatMap(act -> evidence.events(Event.ActionCompleted.class).stream()
-                        .filter(done -> done.step().equals(act.step())))
+                .filter(action -> action.action().equals(word))
+                .flatMap(action -> evidence.events(Event.ActionCompleted.class).stream()
+                        .filter(done -> done.step().equals(action.step())))
                 .map(Event.ActionCompleted::command)
                 .findFirst();
     }

@@ -47,12 +47,12 @@ public record WriteAccounting(
         OperationList calls = evidence.calls();
         OperationList writes = calls.where(calls::mutates);
         boolean readBack = evidence.readBack();
-        RecoveredWrites standing = evidence.state();
+        RecoveredWrites inStore = evidence.state();
         RecoveredWrites salvaged = RecoveredWrites.of(evidence.events(Event.Salvaged.class).stream()
                 .flatMap(event -> event.writes().stream())
                 .toList());
-        IntPredicate stands = index -> readBack && standing.has(writes, index);
-        IntPredicate missing = index -> readBack && writes.wrote(index) && !standing.has(writes, index);
+        IntPredicate isInStore = index -> readBack && inStore.has(writes, index);
+        IntPredicate missing = index -> readBack && writes.wrote(index) && !inStore.has(writes, index);
         IntPredicate denied = index -> !writes.wrote(index) && !writes.unknown(index);
         return new WriteAccounting(
                 writes.size(),
@@ -64,12 +64,12 @@ public record WriteAccounting(
                 writes.where(denied),
                 writes.where(writes::unknown),
                 readBack,
-                writes.where(index -> writes.wrote(index) && stands.test(index)),
+                writes.where(index -> writes.wrote(index) && isInStore.test(index)),
                 writes.where(index -> missing.test(index) && !salvaged.has(writes, index)),
                 writes.where(index -> missing.test(index) && salvaged.has(writes, index)),
-                writes.where(index -> writes.unknown(index) && stands.test(index)),
-                writes.where(index -> denied.test(index) && stands.test(index)),
-                writes.where(index -> stands.test(index) && standing.copies(writes.id(index)) > 1));
+                writes.where(index -> writes.unknown(index) && isInStore.test(index)),
+                writes.where(index -> denied.test(index) && isInStore.test(index)),
+                writes.where(index -> isInStore.test(index) && inStore.copies(writes.id(index)) > 1));
     }
 
     /** True if the call was acknowledged and wrote its value; false for a compare-and-set whose comparison failed. */

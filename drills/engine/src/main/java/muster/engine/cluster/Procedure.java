@@ -17,13 +17,13 @@ public interface Procedure {
      * Runs all steps. After the point of no return, where only the last step leaves a healthy cluster, an interrupt no longer stops it.
      *
      * @param session runs commands on the nodes
-     * @param witness receives the progress
+     * @param listener receives the progress
      * @return a description of what was done
      * @throws muster.engine.history.ClusterException if a step was refused or failed
      * @throws muster.engine.history.UserException if the procedure cannot start now; nothing was changed
      * @throws InterruptedException if this thread was interrupted before the point of no return; nothing remains changed
      */
-    String perform(Gate session, Witness witness) throws InterruptedException;
+    String perform(Guards session, ProgressListener listener) throws InterruptedException;
 
     /** Returns the command to type that continues the procedure after it failed half way; empty if there is nothing to continue. */
     Optional<String> left();
@@ -33,7 +33,7 @@ public interface Procedure {
      * time.
      */
     @FunctionalInterface
-    interface Gate {
+    interface Guards {
         /**
          * Runs a command on a node.
          *
@@ -44,7 +44,7 @@ public interface Procedure {
     }
 
     /** Receives the progress of a procedure. */
-    interface Witness {
+    interface ProgressListener {
         /**
          * Called when a step begins.
          *

@@ -27,7 +27,7 @@ public interface Shell {
         }
 
         /** Returns the reason of a failure on one line: standard error, or standard output if that is empty. */
-        public String complaint() {
+        public String errorText() {
             return onOneLine(err.isBlank() ? out : err);
         }
 

@@ -97,19 +97,19 @@ public interface Site extends AutoCloseable {
      * @return a command for the member's node. It is idempotent, exits with 0 on success and prints what it did
      * @throws muster.engine.history.UserException if this site does not support the action, with the reason
      */
-    ShellCommand script(ResolvedAction act);
+    ShellCommand script(ResolvedAction action);
 
     /**
      * Returns the procedure that implements an action on more than one node; empty if {@link #script(ResolvedAction)} is enough.
      *
      * @throws muster.engine.history.UserException if this site does not support the action, with the reason
      */
-    default Optional<Procedure> procedure(ResolvedAction act) {
+    default Optional<Procedure> procedure(ResolvedAction action) {
         return Optional.empty();
     }
 
     /** Returns the commands that inspect the retained copies of a member's data; empty if this site never retains any. */
-    default Optional<RetainedData> remains(Member member) {
+    default Optional<RetainedData> retainedData(Member member) {
         return Optional.empty();
     }
 
@@ -129,7 +129,7 @@ public interface Site extends AutoCloseable {
      * @param node as {@link Member#node()}
      * @throws IllegalArgumentException if the site has no such node
      */
-    GuardConfig guarding(String node);
+    GuardConfig guardConfig(String node);
 
     /** The person who does the manual steps on this site. */
     default ManualStep manualStep() {

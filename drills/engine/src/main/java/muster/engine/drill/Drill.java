@@ -84,7 +84,7 @@ public record Drill(
                     injects.addAll(injects(inject.steps()));
                 }
                 case Step.Steady steady -> {}
-                case Step.Perform act -> {}
+                case Step.Perform action -> {}
                 case Step.AwaitRedundancy await -> {}
             }
         }

@@ -38,7 +38,7 @@ public final class HostPostgresDrill {
 
     private static boolean promotes(List<Step> steps) {
         return steps.stream().anyMatch(step -> switch (step) {
-            case Step.Perform act -> act.action() instanceof Action.Promote;
+            case Step.Perform action -> action.action() instanceof Action.Promote;
             case Step.Inject inject -> promotes(inject.steps());
             case Step.Steady _, Step.AwaitRedundancy _ -> false;
         });
@@ -47,7 +47,7 @@ public final class HostPostgresDrill {
     /** @param down true if the primary is killed or stopped around these steps */
     private static Stream<String> obstacles(List<Step> steps, boolean down) {
         return steps.stream().flatMap(step -> switch (step) {
-            case Step.Perform act -> obstacle(act.action(), down).stream();
+            case Step.Perform action -> obstacle(action.action(), down).stream();
             case Step.Inject inject ->
                 Stream.concat(
                         Stream.of(inject.fault())

@@ -49,9 +49,9 @@ public sealed interface Step {
         public boolean overtaken() {
             return fault instanceof DiskLoss
                     && steps.stream()
-                            .anyMatch(step -> step instanceof Perform act
-                                    && (act.action() instanceof Action.Recover
-                                            || act.action() instanceof Action.Restore));
+                            .anyMatch(step -> step instanceof Perform performed
+                                    && (performed.action() instanceof Action.Recover
+                                            || performed.action() instanceof Action.Restore));
         }
 
         @Override

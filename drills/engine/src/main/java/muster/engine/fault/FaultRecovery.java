@@ -99,16 +99,16 @@ final class FaultRecovery implements Protocol.Closer {
         try {
             return switch (stage) {
                 case HELD -> held();
-                case HEAL -> heal();
+                case RECOVER -> heal();
                 case VERIFY -> verify();
                 case DISARM -> disarm();
-                case STRIKE -> markRecovered();
+                case CLOSE_ENTRY -> markRecovered();
             };
         } catch (ClusterException e) {
             evidence = String.valueOf(e.getMessage());
             // A failed check before recovery does not matter, and a recovery command without an answer may have
             // succeeded. The verification that follows decides.
-            return stage == RecoverPhase.HELD || stage == RecoverPhase.HEAL;
+            return stage == RecoverPhase.HELD || stage == RecoverPhase.RECOVER;
         }
     }
 
@@ -133,7 +133,7 @@ final class FaultRecovery implements Protocol.Closer {
             settled = result.describe();
             return true;
         }
-        evidence = result.ok() ? "" : "the healing command failed: " + result.complaint();
+        evidence = result.ok() ? "" : "the healing command failed: " + result.errorText();
         return true;
     }
 

@@ -207,8 +207,8 @@ public final class Injection implements AutoCloseable {
             if (!seen.ok()) {
                 return seen;
             }
-            Shell.Result said = order.done();
-            return new Shell.Result(said.exit(), "%s; %s".formatted(seen.describe(), said.describe()), said.err());
+            Shell.Result reply = order.done();
+            return new Shell.Result(reply.exit(), "%s; %s".formatted(seen.describe(), reply.describe()), reply.err());
         };
     }
 

@@ -35,7 +35,7 @@ public final class Ledger implements AutoCloseable {
      * @param run the run's name
      * @param injection the fault's number within the run
      * @param site the site's name
-     * @param incarnation the instance of the site, see {@link muster.engine.cluster.Site#instanceId()}
+     * @param instanceId the instance of the site, see {@link muster.engine.cluster.Site#instanceId()}
      * @param node the node that the fault is injected on
      * @param fault the fault's name
      * @param member the target member
@@ -51,7 +51,7 @@ public final class Ledger implements AutoCloseable {
             String run,
             int injection,
             String site,
-            String incarnation,
+            @JsonProperty("incarnation") String instanceId,
             String node,
             String fault,
             String member,
@@ -109,7 +109,7 @@ public final class Ledger implements AutoCloseable {
         for (Line line : linesIn(path)) {
             switch (line) {
                 case Intent intent -> open.put(new Recovered(intent.run(), intent.injection()), intent);
-                case Recovered struck -> open.remove(struck);
+                case Recovered recovered -> open.remove(recovered);
             }
         }
         return new ArrayList<>(open.values());
@@ -124,7 +124,7 @@ public final class Ledger implements AutoCloseable {
         return linesIn(path).stream()
                 .filter(Recovered.class::isInstance)
                 .map(Recovered.class::cast)
-                .filter(struck -> struck.run().equals(run))
+                .filter(recovered -> recovered.run().equals(run))
                 .map(Recovered::injection)
                 .collect(Collectors.toSet());
     }
@@ -159,8 +159,8 @@ public final class Ledger implements AutoCloseable {
      *
      * @throws UncheckedIOException if writing failed; the intent then counts as open
      */
-    public void markRecovered(Recovered struck) {
-        append(struck);
+    public void markRecovered(Recovered recovered) {
+        append(recovered);
     }
 
     @Override

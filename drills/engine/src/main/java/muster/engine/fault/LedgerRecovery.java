@@ -53,14 +53,14 @@ public final class LedgerRecovery {
         List<String> seen = new ArrayList<>();
         List<String> left = new ArrayList<>();
         FaultRecovery healing =
-                new FaultRecovery(site, ledger, intent, event -> tell(event, seen, left), System::nanoTime);
+                new FaultRecovery(site, ledger, intent, event -> collect(event, seen, left), System::nanoTime);
         Protocol.STANDARD.close(healing);
         return left.isEmpty()
                 ? new Outcome(true, String.join("; ", seen))
                 : new Outcome(false, String.join("; ", left));
     }
 
-    private static void tell(Event event, List<String> seen, List<String> left) {
+    private static void collect(Event event, List<String> seen, List<String> left) {
         if (event instanceof Event.RecoveryVerified clean) {
             seen.add(clean.evidence());
         } else if (event instanceof Event.FaultDisarmed disarmed) {

@@ -1,5 +1,6 @@
 package muster.engine.fault;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +33,11 @@ public final class LockRecord {
      * The content of the record.
      *
      * @param site the site's name
-     * @param incarnation the instance of the site, see {@link Site#instanceId()}
+     * @param instanceId the instance of the site, see {@link Site#instanceId()}
      * @param token the lock's token, which the nodes compare
      * @param who the description of the holder that others see
      */
-    record Note(String site, String incarnation, String token, String who) {}
+    record Note(String site, @JsonProperty("incarnation") String instanceId, String token, String who) {}
 
     /** True if a lock is held, or was left by an ended process. */
     public boolean noted() {
@@ -64,7 +65,7 @@ public final class LockRecord {
             return Optional.empty();
         }
         Note note = read();
-        boolean here = note.site().equals(site.name()) && note.incarnation().equals(site.instanceId());
+        boolean here = note.site().equals(site.name()) && note.instanceId().equals(site.instanceId());
         if (here) {
             for (String node : site.nodes()) {
                 release(new NodeGuard(site, node), note.token());

@@ -33,7 +33,7 @@ public final class NodeGuard {
     private static final int CENTISECOND_MILLIS = 10;
 
     private final String node;
-    private final GuardConfig guarding;
+    private final GuardConfig guardConfig;
     private final Shell shell;
 
     /**
@@ -42,7 +42,7 @@ public final class NodeGuard {
      */
     public NodeGuard(Site site, String node) {
         this.node = node;
-        this.guarding = site.guarding(node);
+        this.guardConfig = site.guardConfig(node);
         this.shell = site.shell(node);
     }
 
@@ -68,7 +68,7 @@ public final class NodeGuard {
 
     /** How long a recovered server may take until it is healthy. */
     Duration returnsWithin() {
-        return guarding.returnsWithin();
+        return guardConfig.returnsWithin();
     }
 
     Shell.Result acquire(String token, Duration lease, String who) throws InterruptedException {
@@ -92,7 +92,7 @@ public final class NodeGuard {
                 "%s of %s".formatted(fault.fault(), fault.member().name()),
                 fault.scripts().recover().text(),
                 fault.scripts().verifyRecovered().text(),
-                guarding.alarm().text());
+                guardConfig.alarm().text());
     }
 
     Shell.Result armed(String id) throws InterruptedException {
@@ -109,7 +109,7 @@ public final class NodeGuard {
      *
      * @param within the timeout, including the wait for the mutex
      */
-    public Shell.Result act(String token, ShellCommand command, Duration within) throws InterruptedException {
+    public Shell.Result perform(String token, ShellCommand command, Duration within) throws InterruptedException {
         // The limit on the node ends the command after the caller has died, so it is longer than the caller's own.
         return shell.run(command("act", token, String.valueOf(within.toSeconds() + 1), command.text()), within);
     }
@@ -119,7 +119,7 @@ public final class NodeGuard {
         return switch (result.exit()) {
             case REFUSED -> "%s refuses it: %s".formatted(node, result.describe());
             case TOO_SLOW -> "it did not end in time and was killed";
-            default -> result.complaint();
+            default -> result.errorText();
         };
     }
 
@@ -136,7 +136,7 @@ public final class NodeGuard {
     }
 
     private ShellCommand command(String verb, String... arguments) {
-        return guarding.command().with(verb).with(arguments);
+        return guardConfig.command().with(verb).with(arguments);
     }
 
     private static String centiseconds(Duration duration) {

@@ -45,7 +45,7 @@ public final class PacketFilters {
             '
             """);
 
-    private final FilterPlace ground;
+    private final FilterPlace location;
     private final Supplier<Shell> shell;
     private boolean tried;
 
@@ -77,11 +77,11 @@ public final class PacketFilters {
     /**
      * Tries nothing yet.
      *
-     * @param ground where packets are dropped
+     * @param location where packets are dropped
      * @param shell a shell on some node
      */
-    public PacketFilters(FilterPlace ground, Supplier<Shell> shell) {
-        this.ground = ground;
+    public PacketFilters(FilterPlace location, Supplier<Shell> shell) {
+        this.location = location;
         this.shell = shell;
     }
 
@@ -104,7 +104,7 @@ public final class PacketFilters {
 
     /** @throws UserException if the node's kernel cannot delay packets, and nothing else there can */
     private void requireDelay() {
-        if (!ground.delaysWithoutNetem()) {
+        if (!location.delaysWithoutNetem()) {
             tryOut(
                     NETEM_TRIAL,
                     "delay packets, which needs the kernel modules sch_netem and sch_htb",
@@ -119,7 +119,11 @@ public final class PacketFilters {
             if (!result.ok()) {
                 throw new UserException(
                         ErrorMessage.of(
-                                "packet-filter-failed", "%s cannot %s: %s", ground.name(), ability, result.describe()),
+                                "packet-filter-failed",
+                                "%s cannot %s: %s",
+                                location.name(),
+                                ability,
+                                result.describe()),
                         remedy);
             }
         } catch (InterruptedException e) {
@@ -184,10 +188,10 @@ public final class PacketFilters {
                 id(impairment.direction()),
                 impairment.effect(),
                 reach,
-                String.valueOf(ground.between()),
-                String.valueOf(ground.serves())));
+                String.valueOf(location.between()),
+                String.valueOf(location.serves())));
         for (Member peer : peers) {
-            arguments.add("%s=%s".formatted(peer.name(), ground.address().apply(peer)));
+            arguments.add("%s=%s".formatted(peer.name(), location.address().apply(peer)));
         }
         return new FaultScripts(
                 command("inject", arguments),
@@ -197,7 +201,7 @@ public final class PacketFilters {
     }
 
     private ShellCommand command(String verb, List<String> arguments) {
-        return ground.command().with(verb).with(arguments);
+        return location.command().with(verb).with(arguments);
     }
 
     private static String id(Enum<?> value) {

@@ -41,12 +41,12 @@ final class Protocol {
     /** The order that Muster uses. */
     static final Protocol STANDARD = new Protocol(List.of(InjectPhase.values()), List.of(RecoverPhase.values()));
 
-    private final List<InjectPhase> opening;
-    private final List<RecoverPhase> closing;
+    private final List<InjectPhase> injectPhases;
+    private final List<RecoverPhase> recoverPhases;
 
-    Protocol(List<InjectPhase> opening, List<RecoverPhase> closing) {
-        this.opening = List.copyOf(opening);
-        this.closing = List.copyOf(closing);
+    Protocol(List<InjectPhase> injectPhases, List<RecoverPhase> recoverPhases) {
+        this.injectPhases = List.copyOf(injectPhases);
+        this.recoverPhases = List.copyOf(recoverPhases);
     }
 
     /**
@@ -60,10 +60,10 @@ final class Protocol {
         Deque<Closer> begun = new ArrayDeque<>();
         boolean open = false;
         try {
-            for (InjectPhase stage : opening) {
+            for (InjectPhase stage : injectPhases) {
                 for (Part part : parts) {
                     part.opener().perform(stage);
-                    if (stage == opening.getFirst()) {
+                    if (stage == injectPhases.getFirst()) {
                         begun.push(part.closer());
                     }
                 }
@@ -94,7 +94,7 @@ final class Protocol {
      * fault that is not verified clean still has its recovery timer and its open ledger entry.
      */
     void close(Closer closer) {
-        for (RecoverPhase stage : closing) {
+        for (RecoverPhase stage : recoverPhases) {
             if (!closer.perform(stage)) {
                 closer.left(stage);
                 return;

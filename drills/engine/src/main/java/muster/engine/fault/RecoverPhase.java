@@ -8,11 +8,11 @@ enum RecoverPhase {
     /** Records whether the fault is still effective. */
     HELD,
     /** Reverts the fault. */
-    HEAL,
+    RECOVER,
     /** Verifies that the fault is reverted. */
     VERIFY,
     /** Clears the recovery timer on the node. */
     DISARM,
     /** Marks the ledger entry as recovered. */
-    STRIKE
+    CLOSE_ENTRY
 }

@@ -153,7 +153,7 @@ public final class SiteLock implements AutoCloseable {
     }
 
     private void acquire(String who) throws InterruptedException {
-        List<String> mute = new ArrayList<>();
+        List<String> timedOut = new ArrayList<>();
         for (String node : site.nodes()) {
             // Recorded before the request, because a node that does not answer may be locked all the same.
             asked.add(node);
@@ -165,7 +165,7 @@ public final class SiteLock implements AutoCloseable {
                 }
                 nodes.add(node);
             } catch (ClusterException e) {
-                mute.add(String.valueOf(e.getMessage()));
+                timedOut.add(String.valueOf(e.getMessage()));
             }
         }
         if (nodes.size() < majority()) {
@@ -177,7 +177,7 @@ public final class SiteLock implements AutoCloseable {
                             site.nodes().size(),
                             site.name(),
                             majority(),
-                            String.join("; ", mute)),
+                            String.join("; ", timedOut)),
                     "muster status");
         }
     }

@@ -96,7 +96,7 @@ public final class ChecksummedLog implements AutoCloseable {
      * @throws IOException if writing fails
      */
     public synchronized void add(String json) throws IOException {
-        byte[] bytes = (LineChecksum.seal(concealed ? ConcealedLine.conceal(json) : json) + "\n")
+        byte[] bytes = (LineChecksum.append(concealed ? ConcealedLine.conceal(json) : json) + "\n")
                 .getBytes(StandardCharsets.UTF_8);
         long before = file.getFilePointer();
         try {

@@ -12,17 +12,17 @@ final class InternedTexts {
     /** Returns an equal sample that uses the shared copies of its texts. */
     StatusSample of(StatusSample sample) {
         StatusSample.Response response = switch (sample.response()) {
-            case StatusSample.RaftSample standing ->
+            case StatusSample.RaftSample raft ->
                 new StatusSample.RaftSample(
-                        shared(standing.id()),
-                        standing.role(),
-                        sharedOrNull(standing.leader()),
-                        standing.term(),
-                        standing.index(),
-                        standing.applied(),
-                        shared(standing.version()),
-                        standing.databaseBytes(),
-                        standing.alarms());
+                        shared(raft.id()),
+                        raft.role(),
+                        sharedOrNull(raft.leader()),
+                        raft.term(),
+                        raft.index(),
+                        raft.applied(),
+                        shared(raft.version()),
+                        raft.databaseBytes(),
+                        raft.alarms());
             case StatusSample.ReplicationSample server ->
                 new StatusSample.ReplicationSample(
                         shared(server.id()),

@@ -71,11 +71,11 @@ public record LeadershipView(List<StatusSample> statusSamples) {
      * no elections; there the leader is the only server that is not in recovery, and two such servers are a conflict.
      */
     public Leadership leadership() {
-        Map<String, StatusSample.MemberState> standings = states();
-        if (standings.isEmpty()) {
+        Map<String, StatusSample.MemberState> raftSamples = states();
+        if (raftSamples.isEmpty()) {
             return new NoLeader("no member answers");
         }
-        return elects() ? elected(standings) : primary(standings);
+        return elects() ? elected(raftSamples) : primary(raftSamples);
     }
 
     /** The number of members that must follow a leader: a majority in a store with elections; only itself in a store without. */
@@ -88,8 +88,8 @@ public record LeadershipView(List<StatusSample> statusSamples) {
         return statusSamples.stream().noneMatch(sample -> sample.response() instanceof StatusSample.ReplicationSample);
     }
 
-    private Leadership primary(Map<String, StatusSample.MemberState> standings) {
-        List<String> primaries = standings.entrySet().stream()
+    private Leadership primary(Map<String, StatusSample.MemberState> raftSamples) {
+        List<String> primaries = raftSamples.entrySet().stream()
                 .filter(entry -> entry.getValue().role() == StatusSample.Role.LEADER)
                 .map(Map.Entry::getKey)
                 .toList();
@@ -97,37 +97,37 @@ public record LeadershipView(List<StatusSample> statusSamples) {
             case 0 -> new NoLeader("no primary: every server that answers is in recovery");
             case 1 -> {
                 String name = primaries.getFirst();
-                long timeline = Objects.requireNonNull(standings.get(name)).term();
+                long timeline = Objects.requireNonNull(raftSamples.get(name)).term();
                 yield new AgreedLeader(name, timeline, supporters(name, timeline));
             }
-            default -> new ConflictingLeaders(claims(standings));
+            default -> new ConflictingLeaders(claims(raftSamples));
         };
     }
 
-    private Leadership elected(Map<String, StatusSample.MemberState> standings) {
-        for (Map.Entry<String, StatusSample.MemberState> entry : standings.entrySet()) {
+    private Leadership elected(Map<String, StatusSample.MemberState> raftSamples) {
+        for (Map.Entry<String, StatusSample.MemberState> entry : raftSamples.entrySet()) {
             String name = entry.getKey();
             StatusSample.MemberState own = entry.getValue();
-            int sayers = own.role() == StatusSample.Role.LEADER ? supporters(name, own.term()) : 0;
-            if (sayers >= majority()) {
-                return new AgreedLeader(name, own.term(), sayers);
+            int supporterCount = own.role() == StatusSample.Role.LEADER ? supporters(name, own.term()) : 0;
+            if (supporterCount >= majority()) {
+                return new AgreedLeader(name, own.term(), supporterCount);
             }
         }
-        long term = standings.values().stream()
+        long term = raftSamples.values().stream()
                 .mapToLong(StatusSample.MemberState::term)
                 .max()
                 .orElseThrow();
-        Map<String, String> claims = claims(standings);
+        Map<String, String> claims = claims(raftSamples);
         long named = claims.values().stream().distinct().count();
         if (named > 1) {
             return new ConflictingLeaders(claims);
         }
-        @Nullable String leader = standings.values().iterator().next().leader();
+        @Nullable String leader = raftSamples.values().iterator().next().leader();
         if (leader == null) {
             return new NoLeader("nobody leads");
         }
         return new NoLeader(
-                standings.containsKey(leader)
+                raftSamples.containsKey(leader)
                         ? "%s is named as leader by %d, a majority is %d"
                                 .formatted(leader, supporters(leader, term), majority())
                         : "%s is still named as leader, and does not answer".formatted(leader));
@@ -140,18 +140,18 @@ public record LeadershipView(List<StatusSample> statusSamples) {
      */
     public Map<String, StatusSample.MemberState> states() {
         Map<String, String> names = new HashMap<>();
-        Map<String, StatusSample.MemberState> standings = new LinkedHashMap<>();
+        Map<String, StatusSample.MemberState> raftSamples = new LinkedHashMap<>();
         for (StatusSample sample : statusSamples) {
             StatusSample.MemberState state = sample.state();
             if (state != null) {
                 names.put(state.id(), sample.member());
-                standings.put(sample.member(), state);
+                raftSamples.put(sample.member(), state);
             }
         }
-        standings.replaceAll((name, state) -> named(state, names));
-        Map<String, StatusSample.MemberState> direct = Map.copyOf(standings);
-        standings.replaceAll((name, state) -> throughStandbys(state, direct));
-        return standings;
+        raftSamples.replaceAll((name, state) -> named(state, names));
+        Map<String, StatusSample.MemberState> direct = Map.copyOf(raftSamples);
+        raftSamples.replaceAll((name, state) -> throughStandbys(state, direct));
+        return raftSamples;
     }
 
     /** A standby can stream from another standby. It follows the server at the end of that chain. */
@@ -188,24 +188,24 @@ public record LeadershipView(List<StatusSample> statusSamples) {
         String name = leader == null ? null : names.get(leader);
         return switch (answer) {
             case StatusSample.ReplicationSample server -> server;
-            case StatusSample.RaftSample standing when name == null -> standing;
-            case StatusSample.RaftSample standing ->
+            case StatusSample.RaftSample raft when name == null -> raft;
+            case StatusSample.RaftSample raft ->
                 new StatusSample.RaftSample(
-                        standing.id(),
-                        standing.role(),
+                        raft.id(),
+                        raft.role(),
                         name,
-                        standing.term(),
-                        standing.index(),
-                        standing.applied(),
-                        standing.version(),
-                        standing.databaseBytes(),
-                        standing.alarms());
+                        raft.term(),
+                        raft.index(),
+                        raft.applied(),
+                        raft.version(),
+                        raft.databaseBytes(),
+                        raft.alarms());
         };
     }
 
-    private static Map<String, String> claims(Map<String, StatusSample.MemberState> standings) {
+    private static Map<String, String> claims(Map<String, StatusSample.MemberState> raftSamples) {
         Map<String, String> claims = new TreeMap<>();
-        standings.forEach((name, state) -> claims.put(name, Objects.requireNonNullElse(state.leader(), "nobody")));
+        raftSamples.forEach((name, state) -> claims.put(name, Objects.requireNonNullElse(state.leader(), "nobody")));
         return claims;
     }
 

@@ -19,7 +19,7 @@ public final class LineChecksum {
     private LineChecksum() {}
 
     /** Adds the checksum to an object, which must be one line of JSON and not empty. */
-    public static String seal(String json) {
+    public static String append(String json) {
         byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
         return json.substring(0, json.length() - 1)
                 + new String(MARK, StandardCharsets.US_ASCII)

@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param prediction the prediction of the plan
  * @param arithmetic the plan's description of the quorum and its fault tolerance
  * @param instrument how the probe connects: its timeouts and back-off, one per line
- * @param latencyDoubt why measured latencies differ from those of real disks; null if no reason is known
+ * @param latencyCaveat why measured latencies differ from those of real disks; null if no reason is known
  */
 public record RunFacts(
         String run,
@@ -36,7 +37,7 @@ public record RunFacts(
         Prediction prediction,
         String arithmetic,
         List<String> instrument,
-        @Nullable String latencyDoubt) {
+        @JsonProperty("latencyDoubt") @Nullable String latencyCaveat) {
 
     public RunFacts {
         members = List.copyOf(members);
@@ -59,7 +60,7 @@ public record RunFacts(
                 new Prediction.NoGap(),
                 arithmetic,
                 watched.instrument(),
-                latencyDoubt);
+                latencyCaveat);
     }
 
     /** Returns a copy with another prediction. */
@@ -78,6 +79,6 @@ public record RunFacts(
                 other,
                 arithmetic,
                 instrument,
-                latencyDoubt);
+                latencyCaveat);
     }
 }

@@ -23,9 +23,9 @@ public final class UserException extends RuntimeException {
     private final transient Event.@Nullable Interrupted interruption;
 
     private enum Kind {
-        IN_THE_WAY,
+        BLOCKED,
         USAGE,
-        UNHEALED
+        UNRECOVERED
     }
 
     /**
@@ -42,7 +42,7 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public UserException(ErrorMessage message, @CompileTimeConstant String remedy, @Nullable Throwable cause) {
-        this(message, Suggestion.of(remedy), cause, Kind.IN_THE_WAY, null);
+        this(message, Suggestion.of(remedy), cause, Kind.BLOCKED, null);
     }
 
     /**
@@ -59,7 +59,7 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public UserException(ErrorMessage message, Suggestion remedy, @Nullable Throwable cause) {
-        this(message, remedy, cause, Kind.IN_THE_WAY, null);
+        this(message, remedy, cause, Kind.BLOCKED, null);
     }
 
     private UserException(
@@ -91,7 +91,7 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public static UserException unrecovered(ErrorMessage message, Suggestion remedy, @Nullable Throwable cause) {
-        return new UserException(message, remedy, cause, Kind.UNHEALED, null);
+        return new UserException(message, remedy, cause, Kind.UNRECOVERED, null);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class UserException extends RuntimeException {
      */
     public static UserException interrupted(
             ErrorMessage message, Suggestion remedy, Event.Interrupted interruption, @Nullable Throwable cause) {
-        return new UserException(message, remedy, cause, Kind.IN_THE_WAY, interruption);
+        return new UserException(message, remedy, cause, Kind.BLOCKED, interruption);
     }
 
     /**
@@ -154,7 +154,7 @@ public final class UserException extends RuntimeException {
 
     /** True if a fault is not recovered (exit code 4). */
     public boolean unrecovered() {
-        return kind == Kind.UNHEALED;
+        return kind == Kind.UNRECOVERED;
     }
 
     /** Returns the same error with another remedy. */

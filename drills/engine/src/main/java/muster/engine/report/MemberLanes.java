@@ -51,8 +51,8 @@ final class MemberLanes {
         return switch (sample.response()) {
             case StatusSample.MemberState state -> Codec.kebab(state.role().name());
             case StatusSample.ConnectionRefused closed -> "dead";
-            case StatusSample.TimedOut mute -> "silent";
-            case StatusSample.InvalidResponse garbled -> "garbled";
+            case StatusSample.TimedOut timedOut -> "silent";
+            case StatusSample.InvalidResponse invalid -> "garbled";
         };
     }
 

@@ -81,13 +81,15 @@ final class MergedTimeline {
                 && calls.sentNanos(index) >= injected.toNanos()
                 && calls.returnNanos(index) < healed);
         OperationList unsorted = held.where(index -> fault.member().equals(respondingMember(held.get(index))));
-        OperationList told = unsorted.sorted(unsorted::returnNanos);
-        if (!told.isEmpty()) {
+        OperationList acknowledgedWrites = unsorted.sorted(unsorted::returnNanos);
+        if (!acknowledgedWrites.isEmpty()) {
             add(
-                    new Interval(told.getLast().sentNanos(), told.getLast().returnNanos()),
+                    new Interval(
+                            acknowledgedWrites.getLast().sentNanos(),
+                            acknowledgedWrites.getLast().returnNanos()),
                     fault.member(),
                     "the last of %s that it acknowledged while %s was held"
-                            .formatted(Quantities.count(told.size(), "write"), fault.fault()));
+                            .formatted(Quantities.count(acknowledgedWrites.size(), "write"), fault.fault()));
         }
     }
 
@@ -104,17 +106,17 @@ final class MergedTimeline {
     }
 
     private void journal() {
-        Map<String, Event.ActionStarted> acts = new HashMap<>();
+        Map<String, Event.ActionStarted> startedActions = new HashMap<>();
         for (JournalEntry entry : evidence.journal()) {
             Interval now = new Interval(entry.atNanos(), entry.atNanos());
             switch (entry.event()) {
-                case Event.ActionStarted act -> {
-                    acts.put(act.step(), act);
-                    add(now, act.member(), "%s ordered".formatted(act.action()));
+                case Event.ActionStarted action -> {
+                    startedActions.put(action.step(), action);
+                    add(now, action.member(), "%s ordered".formatted(action.action()));
                 }
                 case Event.ActionCompleted done -> {
-                    Event.ActionStarted act = Objects.requireNonNull(acts.get(done.step()));
-                    add(done.command(), act.member(), "%s done".formatted(act.action()));
+                    Event.ActionStarted action = Objects.requireNonNull(startedActions.get(done.step()));
+                    add(done.command(), action.member(), "%s done".formatted(action.action()));
                 }
                 case Event.ClusterStateChanged seen ->
                     add(seen.between(), seen.what(), "%s, was %s".formatted(seen.now(), seen.before()));

@@ -57,7 +57,7 @@ final class Phases {
     private List<Findings.Phase> rest() {
         firstFailure();
         ordered();
-        succession();
+        leaderChange();
         firstAcknowledged();
         redundancy();
         return List.copyOf(phases);
@@ -101,7 +101,7 @@ final class Phases {
                                 TrafficTable.describe(op.outcome())));
     }
 
-    private void succession() {
+    private void leaderChange() {
         LeaderChange leaderChange = new LeaderChange(evidence, zeroNanos);
         Optional<LeadershipView.AgreedLeader> old = leaderChange.before();
         if (old.isEmpty()) {

@@ -22,8 +22,8 @@ final class Promotions {
     static Optional<Order> first(Evidence evidence, long afterNanos) {
         return evidence.journal().stream()
                 .filter(entry -> entry.atNanos() >= afterNanos)
-                .filter(entry -> entry.event() instanceof Event.ActionStarted act
-                        && act.action().equals("promote"))
+                .filter(entry -> entry.event() instanceof Event.ActionStarted action
+                        && action.action().equals("promote"))
                 .map(entry -> new Order(((Event.ActionStarted) entry.event()).member(), entry.atNanos()))
                 .findFirst();
     }

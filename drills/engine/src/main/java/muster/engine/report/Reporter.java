@@ -36,17 +36,17 @@ public final class Reporter {
     /**
      * Creates the report of a run.
      *
-     * @param struck the numbers of the faults that the ledger marks as recovered. The journal may not have this information, if it could
+     * @param closedFaults the numbers of the faults that the ledger marks as recovered. The journal may not have this information, if it could
      *     not be written any more, or if Muster was killed and a later process recovered the faults
      */
-    public static Report report(Drill drill, Evidence evidence, Set<Integer> struck) {
+    public static Report report(Drill drill, Evidence evidence, Set<Integer> closedFaults) {
         List<Findings.Judged> verdicts =
                 checks(drill).stream().map(check -> judged(check, evidence)).toList();
         Optional<Interval> fault =
                 evidence.faultWindow().or(() -> InferredFault.of(evidence).map(InferredFault::window));
         WriteAccounting accounts = WriteAccounting.of(evidence);
         Outage outage = Outage.of(evidence);
-        List<String> unhealed = UnrecoveredFaults.remedies(evidence, struck);
+        List<String> unhealed = UnrecoveredFaults.remedies(evidence, closedFaults);
         Findings findings = new Findings(
                 Findings.SCHEMA,
                 ExitCode.of(evidence, verdicts, unhealed),
@@ -92,7 +92,7 @@ public final class Reporter {
     private static Stream<Step> all(Step step) {
         return switch (step) {
             case Step.Steady steady -> Stream.of(steady);
-            case Step.Perform act -> Stream.of(act);
+            case Step.Perform action -> Stream.of(action);
             case Step.AwaitRedundancy await -> Stream.of(await);
             case Step.Inject inject ->
                 Stream.concat(Stream.of(inject), inject.steps().stream().flatMap(Reporter::all));

@@ -40,17 +40,18 @@ final class Rounds {
         long last = 0;
         long broken = 0;
         for (JournalEntry entry : evidence.journal()) {
-            if (entry.event() instanceof Event.FaultVerified bit
-                    && fault(bit.injection()).equals(SETTINGS)) {
-                settings = bit.evidence();
-                sinceNanos = bit.proof().toNanos();
+            if (entry.event() instanceof Event.FaultVerified verified
+                    && fault(verified.injection()).equals(SETTINGS)) {
+                settings = verified.evidence();
+                sinceNanos = verified.proof().toNanos();
             }
             if (entry.event() instanceof Event.FaultIntended intended
                     && !intended.fault().equals(SETTINGS)) {
                 broken = entry.atNanos();
             }
-            if (entry.event() instanceof Event.ActionStarted act && act.action().equals("promote")) {
-                rounds.add(round(act.member(), last, broken, entry.atNanos()));
+            if (entry.event() instanceof Event.ActionStarted action
+                    && action.action().equals("promote")) {
+                rounds.add(round(action.member(), last, broken, entry.atNanos()));
                 last = entry.atNanos();
             }
         }
@@ -66,13 +67,15 @@ final class Rounds {
     }
 
     private Findings.Round round(String member, long lastNanos, long brokenNanos, long orderedNanos) {
-        OperationList told =
+        OperationList acknowledgedWrites =
                 wrote.where(index -> wrote.returnNanos(index) > lastNanos && wrote.returnNanos(index) <= orderedNanos);
-        long gone = told.where(index -> missing.get(Math.toIntExact(told.id(index))))
+        long gone = acknowledgedWrites
+                .where(index -> missing.get(Math.toIntExact(acknowledgedWrites.id(index))))
                 .size();
-        long[] latencies = IntStream.range(0, told.size())
-                .filter(index -> told.sentNanos(index) >= sinceNanos && told.returnNanos(index) < brokenNanos)
-                .mapToLong(index -> told.doneNanos(index) - told.sentNanos(index))
+        long[] latencies = IntStream.range(0, acknowledgedWrites.size())
+                .filter(index -> acknowledgedWrites.sentNanos(index) >= sinceNanos
+                        && acknowledgedWrites.returnNanos(index) < brokenNanos)
+                .mapToLong(index -> acknowledgedWrites.doneNanos(index) - acknowledgedWrites.sentNanos(index))
                 .sorted()
                 .toArray();
         OptionalLong first = IntStream.range(0, wrote.size())
@@ -82,7 +85,7 @@ final class Rounds {
         return new Findings.Round(
                 settings,
                 member,
-                told.size(),
+                acknowledgedWrites.size(),
                 gone,
                 latencies.length == 0 ? -1 : latencies[latencies.length / 2],
                 first.orElse(-1));

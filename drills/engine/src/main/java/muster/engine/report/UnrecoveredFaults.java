@@ -14,7 +14,7 @@ final class UnrecoveredFaults {
     private UnrecoveredFaults() {}
 
     /** Describes each unrecovered fault that the ledger has not marked as recovered since, with the command to type. */
-    static List<String> remedies(Evidence evidence, Set<Integer> struck) {
+    static List<String> remedies(Evidence evidence, Set<Integer> closedFaults) {
         Map<Integer, String> left = new TreeMap<>();
         Map<Integer, Event.FaultIntended> intended = new TreeMap<>();
         evidence.journal().forEach(entry -> {
@@ -29,10 +29,10 @@ final class UnrecoveredFaults {
                 left.put(unclean.injection(), remedy(intended.get(unclean.injection()), unclean));
             }
         });
-        left.keySet().removeAll(struck);
+        left.keySet().removeAll(closedFaults);
         List<String> remedies = new ArrayList<>(left.values());
         evidence.events(Event.ActionIncomplete.class)
-                .forEach(act -> remedies.add("%s: %s".formatted(act.what(), act.remedy())));
+                .forEach(action -> remedies.add("%s: %s".formatted(action.what(), action.remedy())));
         return remedies;
     }
 

@@ -60,19 +60,19 @@ final class ActionRunner {
      */
     void perform(String place, Step.Perform step, Deque<Member> hit) throws InterruptedException {
         Member member = member(step.target(), hit);
-        ResolvedAction act = act(step.action(), member);
-        Optional<Procedure> procedure = injectionContext.site().procedure(act);
+        ResolvedAction action = resolve(step.action(), member);
+        Optional<Procedure> procedure = injectionContext.site().procedure(action);
         if (procedure.isPresent()) {
             new ProcedureRunner(injectionContext, place, step).perform(member, procedure.get());
             return;
         }
-        ShellCommand command = injectionContext.site().script(act);
+        ShellCommand command = injectionContext.site().script(action);
         String text = "%s %s".formatted(step.action().id(), member.name());
         note(new Event.StepStarted(place, "action", text));
         note(new Event.ActionStarted(place, step.action().id(), member.name(), command.text()));
         long began = now();
         NodeGuard guard = new NodeGuard(injectionContext.site(), member.node());
-        Shell.Result result = act(guard, place, command, step.within());
+        Shell.Result result = runOnNode(guard, place, command, step.within());
         if (!result.ok()) {
             note(new Event.ActionFailed(place, guard.why(result)));
             throw new ClusterException(ErrorMessage.of("action-failed", "%s failed: %s", text, guard.why(result)));
@@ -81,10 +81,10 @@ final class ActionRunner {
         note(new Event.StepEnded(place, result.describe()));
     }
 
-    private Shell.Result act(NodeGuard guard, String place, ShellCommand command, Duration within)
+    private Shell.Result runOnNode(NodeGuard guard, String place, ShellCommand command, Duration within)
             throws InterruptedException {
         try {
-            return guard.act(injectionContext.token(), command, within);
+            return guard.perform(injectionContext.token(), command, within);
         } catch (ClusterException e) {
             note(new Event.ActionFailed(place, String.valueOf(e.getMessage())));
             throw e;
@@ -101,7 +101,7 @@ final class ActionRunner {
                 .getFirst();
     }
 
-    static ResolvedAction act(Action action, Member member) {
+    static ResolvedAction resolve(Action action, Member member) {
         return switch (action) {
             case Action.Promote promote -> new ResolvedAction.Promote(member);
             case Action.Rejoin rejoin -> new ResolvedAction.Rejoin(member);

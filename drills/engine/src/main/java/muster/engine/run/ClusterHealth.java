@@ -42,7 +42,7 @@ public final class ClusterHealth {
     /** Returns the problem that a responding but unhealthy member reports itself. */
     private static Optional<String> reported(StatusSample sample) {
         return switch (sample.response()) {
-            case StatusSample.InvalidResponse garbled -> Optional.of("%s %s".formatted(sample.member(), garbled.why()));
+            case StatusSample.InvalidResponse invalid -> Optional.of("%s %s".formatted(sample.member(), invalid.why()));
             case StatusSample.MemberState answer
             when !answer.alarms().isEmpty() ->
                 Optional.of("%s raises an alarm: %s".formatted(sample.member(), String.join(", ", answer.alarms())));

@@ -43,7 +43,7 @@ final class Journal implements Consumer<Event>, AutoCloseable {
             throw new UncheckedIOException("the journal cannot be written: " + e.getMessage(), e);
         }
         sequence++;
-        subscribers.removeIf(subscriber -> !tell(subscriber, entry));
+        subscribers.removeIf(subscriber -> !deliver(subscriber, entry));
     }
 
     @Override
@@ -55,7 +55,7 @@ final class Journal implements Consumer<Event>, AutoCloseable {
         }
     }
 
-    private static boolean tell(Consumer<JournalEntry> subscriber, JournalEntry entry) {
+    private static boolean deliver(Consumer<JournalEntry> subscriber, JournalEntry entry) {
         try {
             subscriber.accept(entry);
             return true;

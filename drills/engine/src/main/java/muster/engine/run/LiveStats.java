@@ -42,7 +42,7 @@ public final class LiveStats {
     }
 
     /** Returns the latest status of one member; null if there is none yet. */
-    public @Nullable StatusSample sighting(String member) {
+    public @Nullable StatusSample latestSample(String member) {
         return latest.get(member);
     }
 
@@ -80,7 +80,7 @@ public final class LiveStats {
         listeners.add(listener);
     }
 
-    private void tell(Consumer<Operation> listener, Operation op) {
+    private void deliver(Consumer<Operation> listener, Operation op) {
         try {
             listener.accept(op);
         } catch (RuntimeException e) {
@@ -94,7 +94,7 @@ public final class LiveStats {
     }
 
     void ended(Operation op) {
-        listeners.forEach(listener -> tell(listener, op));
+        listeners.forEach(listener -> deliver(listener, op));
         if (!op.outcome().acknowledged()) {
             failed.incrementAndGet();
             return;

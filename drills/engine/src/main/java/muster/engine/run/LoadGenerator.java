@@ -54,8 +54,8 @@ final class LoadGenerator implements AutoCloseable {
     private final HistoryLog history;
     private final RunClock clock;
     private final LiveStats liveStats;
-    private final List<ClientSession> seats = new ArrayList<>();
-    private final List<ClientSession> localSeats = new ArrayList<>();
+    private final List<ClientSession> sessions = new ArrayList<>();
+    private final List<ClientSession> localSessions = new ArrayList<>();
     private final AtomicLong nextOp = new AtomicLong();
     private final AtomicLong nextProcess = new AtomicLong();
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -83,20 +83,21 @@ final class LoadGenerator implements AutoCloseable {
         this.mostInFlight = Math.max(64, workload.ratePerSecond() * 2);
         for (int i = 0; i < workload.clients(); i++) {
             Member member = members.get(i % members.size());
-            seats.add(new ClientSession(i, member, store.open(run, member)));
+            sessions.add(new ClientSession(i, member, store.open(run, member)));
         }
         for (Member member : members) {
-            localSeats.add(new ClientSession(seats.size() + localSeats.size(), member, store.open(run, member)));
+            localSessions.add(
+                    new ClientSession(sessions.size() + localSessions.size(), member, store.open(run, member)));
         }
     }
 
     /** Warms up the clients, and then sends the load. */
     void start() {
-        double rate = (double) workload.ratePerSecond() / seats.size();
-        for (ClientSession session : seats) {
+        double rate = (double) workload.ratePerSecond() / sessions.size();
+        for (ClientSession session : sessions) {
             warmUp(session, rate, (id, random) -> operations.next(id, session.number, random));
         }
-        for (ClientSession session : localSeats) {
+        for (ClientSession session : localSessions) {
             warmUp(session, LOCAL_READS_PER_SECOND, operations::local);
         }
         schedules.add(
@@ -104,7 +105,7 @@ final class LoadGenerator implements AutoCloseable {
         schedules.add(Thread.ofPlatform()
                 .daemon()
                 .name("local-reads")
-                .start(() -> keep(LOCAL_READS_PER_SECOND * localSeats.size(), this::nextLocal)));
+                .start(() -> keep(LOCAL_READS_PER_SECOND * localSessions.size(), this::nextLocal)));
     }
 
     /** True if the clients are warmed up. From then on, calls are sent at the rate of the load. */
@@ -140,8 +141,8 @@ final class LoadGenerator implements AutoCloseable {
     @Override
     public void close() {
         drain();
-        seats.forEach(session -> session.client.close());
-        localSeats.forEach(session -> session.client.close());
+        sessions.forEach(session -> session.client.close());
+        localSessions.forEach(session -> session.client.close());
     }
 
     private interface Sender {
@@ -175,12 +176,12 @@ final class LoadGenerator implements AutoCloseable {
     }
 
     private void next(long dueNanos, long turn, SplittableRandom random) {
-        ClientSession session = seats.get((int) (turn % seats.size()));
+        ClientSession session = sessions.get((int) (turn % sessions.size()));
         dispatch(session, dueNanos, id -> operations.next(id, session.number, random));
     }
 
     private void nextLocal(long dueNanos, long turn, SplittableRandom random) {
-        ClientSession session = localSeats.get((int) (turn % localSeats.size()));
+        ClientSession session = localSessions.get((int) (turn % localSessions.size()));
         dispatch(session, dueNanos, id -> operations.local(id, random));
     }
 

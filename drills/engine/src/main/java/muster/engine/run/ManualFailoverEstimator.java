@@ -166,8 +166,8 @@ final class ManualFailoverEstimator {
         for (Step step : steps) {
             Duration begun = elapsed;
             Optional<Duration> found = switch (step) {
-                case Step.Perform act when act.action() instanceof Action.Promote -> Optional.of(Duration.ZERO);
-                case Step.Perform act -> Optional.empty();
+                case Step.Perform action when action.action() instanceof Action.Promote -> Optional.of(Duration.ZERO);
+                case Step.Perform action -> Optional.empty();
                 case Step.Inject inject -> promotion(inject.steps());
                 case Step.Steady _ -> Optional.empty();
                 case Step.AwaitRedundancy _ -> Optional.empty();

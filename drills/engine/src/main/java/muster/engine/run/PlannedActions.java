@@ -24,17 +24,18 @@ final class PlannedActions {
     }
 
     List<Plan.PlannedAction> of(List<Step> timeline) {
-        List<Plan.PlannedAction> acts = new ArrayList<>();
-        collect(timeline, new Target.Hit(), acts);
-        return acts;
+        List<Plan.PlannedAction> plannedActions = new ArrayList<>();
+        collect(timeline, new Target.Hit(), plannedActions);
+        return plannedActions;
     }
 
-    private void collect(List<Step> steps, Target around, List<Plan.PlannedAction> acts) {
+    private void collect(List<Step> steps, Target around, List<Plan.PlannedAction> plannedActions) {
         for (Step step : steps) {
             switch (step) {
-                case Step.Perform act ->
-                    acts.add(planned(act, act.target() instanceof Target.Hit ? around : act.target()));
-                case Step.Inject inject -> collect(inject.steps(), inject.target(), acts);
+                case Step.Perform action ->
+                    plannedActions.add(
+                            planned(action, action.target() instanceof Target.Hit ? around : action.target()));
+                case Step.Inject inject -> collect(inject.steps(), inject.target(), plannedActions);
                 case Step.Steady _ -> {}
                 case Step.AwaitRedundancy _ -> {}
             }
@@ -43,10 +44,10 @@ final class PlannedActions {
 
     private Plan.PlannedAction planned(Step.Perform step, Target target) {
         Member member = targets.resolve(target, view).getFirst();
-        ResolvedAction act = ActionRunner.act(step.action(), member);
-        String script = site.procedure(act)
+        ResolvedAction action = ActionRunner.resolve(step.action(), member);
+        String script = site.procedure(action)
                 .map(Procedure::script)
-                .orElseGet(() -> site.script(act).text());
+                .orElseGet(() -> site.script(action).text());
         return new Plan.PlannedAction(step.action().id(), member.name(), member.node(), script);
     }
 }

@@ -61,7 +61,7 @@ public final class Planner {
         Terminology terms = Terminology.of(drill.store());
         LeadershipView.AgreedLeader leader = healthyLeader(view, terms);
         List<Plan.PlannedFault> faults = new ArrayList<>();
-        List<Plan.PlannedAction> acts = new PlannedActions(site, view).of(drill.timeline());
+        List<Plan.PlannedAction> plannedActions = new PlannedActions(site, view).of(drill.timeline());
         List<ImpactEstimate> verdicts = new ArrayList<>();
         for (List<Step.Inject> bout : bouts) {
             Set<String> taken = new LinkedHashSet<>();
@@ -75,14 +75,15 @@ public final class Planner {
                             : predict(drill, bout, taken, view, bouts.size()));
         }
         if (bouts.isEmpty()) {
-            verdicts.add(actsAlone(actions));
+            verdicts.add(estimateWithoutFaults(actions));
         }
         String leads = terms.leaderTerm(leader.leader(), leader.term());
-        return plan(drill, leads, leftAlone(withFates(worst(verdicts), drill, view), faults), faults, acts);
+        return plan(
+                drill, leads, leftAlone(withBlastRadius(worst(verdicts), drill, view), faults), faults, plannedActions);
     }
 
     /** Estimates the impact of a drill without faults. Of its actions, only a snapshot leaves a healthy cluster unchanged. */
-    private static ImpactEstimate actsAlone(List<Action> actions) {
+    private static ImpactEstimate estimateWithoutFaults(List<Action> actions) {
         String text = actions.stream().map(Action::id).distinct().collect(Collectors.joining(", "));
         boolean changes = actions.stream().anyMatch(action -> !(action instanceof Action.Snapshot));
         return new ImpactEstimate(
@@ -93,7 +94,7 @@ public final class Planner {
         List<Action> actions = new ArrayList<>();
         for (Step step : steps) {
             switch (step) {
-                case Step.Perform act -> actions.add(act.action());
+                case Step.Perform action -> actions.add(action.action());
                 case Step.Inject inject -> actions.addAll(actions(inject.steps()));
                 case Step.Steady _, Step.AwaitRedundancy _ -> {}
             }
@@ -102,7 +103,7 @@ public final class Planner {
     }
 
     /** Adds what fails together with the targets, besides the members themselves. */
-    private ImpactEstimate withFates(ImpactEstimate verdict, Drill drill, LeadershipView view) {
+    private ImpactEstimate withBlastRadius(ImpactEstimate verdict, Drill drill, LeadershipView view) {
         TargetResolver targets = new TargetResolver(site.members());
         StringBuilder arithmetic = new StringBuilder(verdict.arithmetic());
         drill.injects().stream()
@@ -111,7 +112,8 @@ public final class Planner {
                 .map(site::blastRadius)
                 .flatMap(Optional::stream)
                 .distinct()
-                .forEach(fate -> arithmetic.append(" (").append(fate).append(")"));
+                .forEach(blastRadius ->
+                        arithmetic.append(" (").append(blastRadius).append(")"));
         return new ImpactEstimate(arithmetic.toString(), verdict.exceeds(), verdict.prediction());
     }
 
@@ -179,7 +181,7 @@ public final class Planner {
             String leader,
             ImpactEstimate verdict,
             List<Plan.PlannedFault> faults,
-            List<Plan.PlannedAction> acts) {
+            List<Plan.PlannedAction> plannedActions) {
         return new Plan(
                 drill.name(),
                 drill.title(),
@@ -191,7 +193,7 @@ public final class Planner {
                 verdict.exceeds(),
                 verdict.prediction(),
                 faults,
-                acts,
+                plannedActions,
                 drill.length());
     }
 
@@ -202,7 +204,7 @@ public final class Planner {
         Quorum whole = new Quorum(site.members().size(), site.members().size());
         Quorum left = new Quorum(whole.voters(), whole.voters() - taken.size());
         boolean recovers = first.steps().stream()
-                .anyMatch(step -> step instanceof Step.Perform act && act.action() instanceof Action.Recover);
+                .anyMatch(step -> step instanceof Step.Perform action && action.action() instanceof Action.Recover);
         String arithmetic = "%s, quorum %d, tolerates %d; this takes %d%s%s%s"
                 .formatted(
                         whole.voters() == 1 ? "1 voter" : whole.voters() + " voters",
@@ -268,7 +270,7 @@ public final class Planner {
                     bouts.add(bout);
                 }
                 case Step.Steady steady -> {}
-                case Step.Perform act -> {}
+                case Step.Perform action -> {}
                 case Step.AwaitRedundancy await -> {}
             }
         }

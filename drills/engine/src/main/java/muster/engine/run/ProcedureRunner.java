@@ -15,7 +15,7 @@ import muster.engine.history.Member;
 import muster.engine.history.UserException;
 
 /** Runs one action that involves several nodes. Each step runs through the guard of its node and has its own event. */
-final class ProcedureRunner implements Procedure.Witness {
+final class ProcedureRunner implements Procedure.ProgressListener {
 
     private final InjectionContext injectionContext;
     private final String place;
@@ -76,7 +76,8 @@ final class ProcedureRunner implements Procedure.Witness {
                     step.within().toSeconds()));
         }
         NodeGuard guard = new NodeGuard(injectionContext.site(), node);
-        Shell.Result result = guard.act(injectionContext.token(), command, limit.compareTo(left) < 0 ? limit : left);
+        Shell.Result result =
+                guard.perform(injectionContext.token(), command, limit.compareTo(left) < 0 ? limit : left);
         return result.ok() ? result : new Shell.Result(result.exit(), "", guard.why(result));
     }
 

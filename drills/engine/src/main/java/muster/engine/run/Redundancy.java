@@ -32,10 +32,10 @@ final class Redundancy {
     }
 
     State judge(LeadershipView view) {
-        Map<String, StatusSample.MemberState> standings = view.states();
+        Map<String, StatusSample.MemberState> raftSamples = view.states();
         List<String> absent = members.stream()
                 .map(Member::name)
-                .filter(name -> !standings.containsKey(name))
+                .filter(name -> !raftSamples.containsKey(name))
                 .toList();
         if (!absent.isEmpty()) {
             return new State(false, "%s does not answer".formatted(String.join(", ", absent)));
@@ -60,20 +60,20 @@ final class Redundancy {
             return new State(false, "waiting for every %s's second word".formatted(terms.member()));
         }
         earlierLeader = leader;
-        List<String> behind = behind(standings, before);
+        List<String> behind = behind(raftSamples, before);
         return behind.isEmpty()
                 ? new State(
                         true, "%d of %d %s, nothing behind".formatted(members.size(), members.size(), terms.voters()))
                 : new State(false, String.join(", ", behind));
     }
 
-    private List<String> behind(Map<String, StatusSample.MemberState> standings, StatusSample leader) {
-        StatusSample.MemberState leads = standings.get(leader.member());
+    private List<String> behind(Map<String, StatusSample.MemberState> raftSamples, StatusSample leader) {
+        StatusSample.MemberState leads = raftSamples.get(leader.member());
         StatusSample.MemberState before = leader.state();
         if (leads == null || before == null) {
             return List.of("the %s does not answer".formatted(terms.leader()));
         }
-        return standings.entrySet().stream()
+        return raftSamples.entrySet().stream()
                 .filter(entry -> entry.getValue().applied() < before.index())
                 .map(entry -> "%s is %d %s behind"
                         .formatted(

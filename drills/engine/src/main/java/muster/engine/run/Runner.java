@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Runner {
 
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
+    private static final Duration STATUS_DEADLINE = Duration.ofSeconds(1);
     private static final Duration STORE_LIMIT = Duration.ofSeconds(10);
     private static final long WRITES_PER_MILLI = 10;
 
@@ -226,7 +226,7 @@ public final class Runner {
     private record Conditions(Instant began, Ledger ledger, String token) {}
 
     private RunFacts facts(RunRequest request, String name, Instant now, RunClock clock) throws InterruptedException {
-        LeadershipView view = StatusProbe.around(store, site.members(), clock.zeroNanos(), LOOK_DEADLINE);
+        LeadershipView view = StatusProbe.around(store, site.members(), clock.zeroNanos(), STATUS_DEADLINE);
         String version = view.states().values().stream()
                 .map(StatusSample.MemberState::version)
                 .distinct()
@@ -371,10 +371,10 @@ public final class Runner {
         }
     }
 
-    private void salvage(RunRecording recording, Instant began, List<RecoveredWrite> standing)
+    private void salvage(RunRecording recording, Instant began, List<RecoveredWrite> inStore)
             throws IOException, InterruptedException {
         SalvageCollector salvage = new SalvageCollector(site, store, recording.folder());
-        salvage.collect(began, standing).forEach(recording.journal());
+        salvage.collect(began, inStore).forEach(recording.journal());
     }
 
     private UserException unwritable(RunFolder folder, String run, @Nullable IOException cause) {

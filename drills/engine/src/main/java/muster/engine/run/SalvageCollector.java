@@ -37,7 +37,7 @@ final class SalvageCollector {
     private final Site site;
     private final Store store;
     private final RunFolder folder;
-    private RecoveredWrites standing = RecoveredWrites.of(List.of());
+    private RecoveredWrites inStore = RecoveredWrites.of(List.of());
 
     SalvageCollector(Site site, Store store, RunFolder folder) {
         this.site = site;
@@ -54,10 +54,10 @@ final class SalvageCollector {
      * @throws InterruptedException if this thread is interrupted
      */
     List<Event> collect(Instant since, List<RecoveredWrite> found) throws IOException, InterruptedException {
-        standing = RecoveredWrites.of(found);
+        inStore = RecoveredWrites.of(found);
         List<Event> salvaged = new ArrayList<>();
         for (Member member : site.members()) {
-            Optional<RetainedData> retainedData = site.remains(member);
+            Optional<RetainedData> retainedData = site.retainedData(member);
             if (retainedData.isPresent()) {
                 salvaged.addAll(collect(retainedData.get(), STAMP.format(since)));
             }
@@ -94,7 +94,7 @@ final class SalvageCollector {
             events.add(new Event.Salvaged(
                     server.name(),
                     export.writes().stream()
-                            .filter(write -> !standing.has(write))
+                            .filter(write -> !inStore.has(write))
                             .toList(),
                     place.getFileName().toString()));
         }

@@ -115,9 +115,9 @@ final class StepRunner {
             switch (step) {
                 case Step.Steady steady -> steady(place, steady);
                 case Step.Inject inject -> inject(place, inject);
-                case Step.Perform act -> {
+                case Step.Perform action -> {
                     requireHealthyAtFirst();
-                    actionRunner.perform(place, act, hit);
+                    actionRunner.perform(place, action, hit);
                 }
                 case Step.AwaitRedundancy await -> await(place, await);
             }
@@ -225,13 +225,13 @@ final class StepRunner {
     }
 
     private NodeFault nodeFault(Step.Inject inject, Member member, List<Member> rest) {
-        ResolvedFault lever = inject.fault().resolve(member, rest);
-        FaultScripts scripts = injectionContext.site().scripts(lever);
+        ResolvedFault resolvedFault = inject.fault().resolve(member, rest);
+        FaultScripts scripts = injectionContext.site().scripts(resolvedFault);
         return new NodeFault(
                 inject.fault().id(),
                 member,
                 scripts,
-                injectionContext.site().order(lever).orElse(null),
+                injectionContext.site().order(resolvedFault).orElse(null),
                 recoversWithin(inject),
                 inject.fault().downtime(),
                 inject.fault().byHand());

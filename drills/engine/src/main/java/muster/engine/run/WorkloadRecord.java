@@ -1,5 +1,6 @@
 package muster.engine.run;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -40,14 +41,14 @@ public final class WorkloadRecord implements AutoCloseable {
      *
      * @param run the run that wrote them
      * @param site the site's name
-     * @param incarnation the instance of the site
+     * @param instanceId the instance of the site
      * @param store the store's name
      * @param part the group of servers within the site, as {@link muster.engine.cluster.Site#group}; null if the site has only one group
      */
     public record Note(
             String run,
             String site,
-            String incarnation,
+            @JsonProperty("incarnation") String instanceId,
             String store,
             @Nullable String part) {}
 

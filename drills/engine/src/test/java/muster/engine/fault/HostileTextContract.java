@@ -177,17 +177,18 @@ public abstract class HostileTextContract {
         lock(site, act.member());
         Procedure procedure = site.procedure(act).orElse(null);
         if (procedure == null) {
-            guard.act(TOKEN, site.script(act), AMPLE);
+            guard.perform(TOKEN, site.script(act), AMPLE);
             return;
         }
         shell(ELSEWHERE).run(TestCommand.of(commands(site, procedure)), AMPLE);
-        procedure.perform((node, command, limit) -> guard.act(TOKEN, command, limit), new Procedure.Witness() {
-            @Override
-            public void begins(String word, String text) {}
+        procedure.perform(
+                (node, command, limit) -> guard.perform(TOKEN, command, limit), new Procedure.ProgressListener() {
+                    @Override
+                    public void begins(String word, String text) {}
 
-            @Override
-            public void done(String text) {}
-        });
+                    @Override
+                    public void done(String text) {}
+                });
     }
 
     /** The commands without the node's name at the start of each line. */
@@ -202,6 +203,6 @@ public abstract class HostileTextContract {
     private static void lock(Site site, Member member) throws InterruptedException {
         site.prepare(member.node());
         Shell.Result locked = new NodeGuard(site, member.node()).acquire(TOKEN, AMPLE, "a test");
-        assertThat(locked.ok()).as(locked.complaint()).isTrue();
+        assertThat(locked.ok()).as(locked.errorText()).isTrue();
     }
 }

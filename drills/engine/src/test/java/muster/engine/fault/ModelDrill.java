@@ -117,18 +117,18 @@ final class ModelDrill implements Protocol.Opener, Protocol.Closer {
                             world.blame("looked for the effect after the heal");
                         }
                     });
-                case HEAL ->
+                case RECOVER ->
                     step(List.of(Fate.NOT_DONE, Fate.NO_ANSWER, Fate.LATE, Fate.WITHOUT_EFFECT), () -> {
                         world.heal(drill, true);
                         healed = true;
                     });
                 case VERIFY -> step(List.of(Fate.NOT_DONE), () -> demand(world.clean(drill)));
                 case DISARM -> step(remote, () -> demand(world.disarm(drill)));
-                case STRIKE -> step(List.of(Fate.NOT_DONE), () -> world.markRecovered(drill));
+                case CLOSE_ENTRY -> step(List.of(Fate.NOT_DONE), () -> world.markRecovered(drill));
             }
             return true;
         } catch (ClusterException e) {
-            return stage == RecoverPhase.HELD || stage == RecoverPhase.HEAL;
+            return stage == RecoverPhase.HELD || stage == RecoverPhase.RECOVER;
         }
     }
 

@@ -19,7 +19,7 @@ final class ScriptedGuard {
     private final Set<String> armed = new HashSet<>();
     private final List<String> renewed = new ArrayList<>();
 
-    static GuardConfig guarding(String node) {
+    static GuardConfig guardConfig(String node) {
         return new GuardConfig(ShellCommand.of("guard", node), ShellCommand.of("alarm"), Duration.ofSeconds(5));
     }
 

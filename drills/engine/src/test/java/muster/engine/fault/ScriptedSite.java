@@ -154,7 +154,7 @@ public final class ScriptedSite implements Site {
     }
 
     @Override
-    public Optional<RetainedData> remains(Member member) {
+    public Optional<RetainedData> retainedData(Member member) {
         return copies
                 ? Optional.of(new RetainedData(
                         member,
@@ -165,8 +165,8 @@ public final class ScriptedSite implements Site {
     }
 
     @Override
-    public GuardConfig guarding(String node) {
-        return ScriptedGuard.guarding(node);
+    public GuardConfig guardConfig(String node) {
+        return ScriptedGuard.guardConfig(node);
     }
 
     /** Refuses these faults, like a site whose owner does not allow them. */

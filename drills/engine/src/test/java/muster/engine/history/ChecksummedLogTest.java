@@ -42,8 +42,8 @@ class ChecksummedLogTest {
 
     @Test
     void sealedLine_opensToOriginal() {
-        assertThat(LineChecksum.seal("{\"a\":1}")).matches("\\{\"a\":1,\"crc\":\"[0-9a-f]{8}\"}");
-        assertThat(LineChecksum.open(LineChecksum.seal("{\"a\":1}"))).isEqualTo("{\"a\":1}");
+        assertThat(LineChecksum.append("{\"a\":1}")).matches("\\{\"a\":1,\"crc\":\"[0-9a-f]{8}\"}");
+        assertThat(LineChecksum.open(LineChecksum.append("{\"a\":1}"))).isEqualTo("{\"a\":1}");
     }
 
     @Test

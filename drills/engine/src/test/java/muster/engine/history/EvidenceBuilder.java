@@ -77,7 +77,7 @@ public final class EvidenceBuilder {
                 prediction,
                 old.arithmetic(),
                 old.instrument(),
-                old.latencyDoubt());
+                old.latencyCaveat());
     }
 
     private EvidenceBuilder facts(UnaryOperator<RunFacts> change) {

@@ -146,9 +146,9 @@ class OperationListTest {
         Path file = folder.resolve("history.jsonl");
         Files.writeString(
                 file,
-                LineChecksum.seal(
+                LineChecksum.append(
                                 "{\"found\":0,\"value\":\"v0\",\"copies\":1,\"member\":\"m1\",\"epoch\":1,\"position\":1}")
-                        + "\n" + LineChecksum.seal(line) + "\n");
+                        + "\n" + LineChecksum.append(line) + "\n");
 
         assertThatThrownBy(() -> HistoryReader.read(file))
                 .isInstanceOf(UserException.class)

@@ -45,7 +45,7 @@ class ProcedureRunnerTest {
         }
 
         @Override
-        public String perform(Gate session, Witness witness) throws InterruptedException {
+        public String perform(Guards session, ProgressListener witness) throws InterruptedException {
             witness.begins("one", "n1: act one");
             demand(session.run("n1", TestCommand.of("act one"), Duration.ofSeconds(5)));
             witness.done("one done");

@@ -52,7 +52,7 @@ public final class AgentAccess implements NodeAccess {
     }
 
     /** A request to one API server. */
-    private interface Way<T> {
+    private interface ApiCall<T> {
         T through(KubernetesClient client) throws InterruptedException;
     }
 
@@ -162,7 +162,7 @@ public final class AgentAccess implements NodeAccess {
      * Tries each API server until one responds. An error that the operator must fix is thrown immediately, because
      * it would be the same on every server.
      */
-    private <T> T reach(String node, Way<T> way) throws InterruptedException {
+    private <T> T reach(String node, ApiCall<T> way) throws InterruptedException {
         if (!node.matches("[a-z0-9][a-z0-9.-]*")) {
             throw UserException.usage(
                     ErrorMessage.of("invalid-node-name", "\"%s\" is not a valid node name", node), "kubectl get nodes");

@@ -43,7 +43,7 @@ final class AnyServer {
     }
 
     /** A response, and the server that sent it. */
-    record Said(Member server, int status, JsonNode body) {}
+    record ServerResponse(Member server, int status, JsonNode body) {}
 
     /**
      * Returns the first response that counts as a success.
@@ -53,7 +53,7 @@ final class AnyServer {
      * @throws ClusterException if there is no such response
      * @throws UserException if the credentials do not permit the request
      */
-    Said ask(String what, ApiRequests.Request request, Integer... also) throws InterruptedException {
+    ServerResponse ask(String what, ApiRequests.Request request, Integer... also) throws InterruptedException {
         List<String> errors = new ArrayList<>();
         while (true) {
             errors.clear();
@@ -64,7 +64,7 @@ final class AnyServer {
                 try {
                     ApiRequests.Reply reply = answer.get(turn.toNanos(), TimeUnit.NANOSECONDS);
                     if (reply.status() / 100 == 2 || Set.of(also).contains(reply.status())) {
-                        return new Said(server, reply.status(), ApiResponse.tree(reply.text()));
+                        return new ServerResponse(server, reply.status(), ApiResponse.tree(reply.text()));
                     }
                     refuseForbidden(request, reply);
                     errors.add("%s: HTTP %d: %s"

@@ -127,7 +127,7 @@ public final class KubernetesStore implements Store {
 
     @Override
     public List<RecoveredWrite> readBack(String run, Duration deadline) throws InterruptedException {
-        AnyServer.Said list = any(deadline).ask("served the read-back", new RegisterMap(run).list());
+        AnyServer.ServerResponse list = any(deadline).ask("served the read-back", new RegisterMap(run).list());
         return RegisterMap.writes(list.body(), list.server().name());
     }
 

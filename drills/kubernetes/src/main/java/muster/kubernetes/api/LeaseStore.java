@@ -72,12 +72,11 @@ public final class LeaseStore implements Store {
         long asked = System.nanoTime();
         CompletableFuture<ApiRequests.Reply> lease = api.requests(member).send(lease(), deadline);
         StatusSample own = api.inspect(member, zeroNanos, deadline);
-        if (!(own.response() instanceof StatusSample.RaftSample standing)) {
+        if (!(own.response() instanceof StatusSample.RaftSample raft)) {
             lease.cancel(true);
             return own;
         }
-        StatusSample.Response response =
-                held(member, standing, lease, deadline.toNanos() - (System.nanoTime() - asked));
+        StatusSample.Response response = held(member, raft, lease, deadline.toNanos() - (System.nanoTime() - asked));
         return new StatusSample(own.member(), own.askedNanos(), System.nanoTime() - zeroNanos, response);
     }
 
@@ -149,7 +148,7 @@ public final class LeaseStore implements Store {
     }
 
     private StatusSample.Response held(
-            Member member, StatusSample.RaftSample standing, CompletableFuture<ApiRequests.Reply> lease, long leftNanos)
+            Member member, StatusSample.RaftSample raft, CompletableFuture<ApiRequests.Reply> lease, long leftNanos)
             throws InterruptedException {
         ApiRequests.Reply reply;
         try {
@@ -170,15 +169,15 @@ public final class LeaseStore implements Store {
                 ? StatusSample.Role.NO_LEADER
                 : holder.equals(member.name()) ? StatusSample.Role.LEADER : StatusSample.Role.FOLLOWER;
         return new StatusSample.RaftSample(
-                standing.id(),
+                raft.id(),
                 role,
                 holder.isEmpty() ? null : holder,
                 spec.path("leaseTransitions").asLong(0) + 1,
-                standing.index(),
-                standing.applied(),
-                standing.version(),
-                standing.databaseBytes(),
-                standing.alarms());
+                raft.index(),
+                raft.applied(),
+                raft.version(),
+                raft.databaseBytes(),
+                raft.alarms());
     }
 
     /**

@@ -82,11 +82,11 @@ final class ServerViews {
                 return new StatusSample.InvalidResponse(
                         "its API server is not ready: " + ApiResponse.message(reply.text()));
             }
-            ApiRequests.Reply told = version.get(Math.max(1, leftNanos), TimeUnit.NANOSECONDS);
-            if (told != null && told.status() / 100 == 2) {
+            ApiRequests.Reply response = version.get(Math.max(1, leftNanos), TimeUnit.NANOSECONDS);
+            if (response != null && response.status() / 100 == 2) {
                 versions.put(
                         server.name(),
-                        ApiResponse.tree(told.text()).path("gitVersion").asText(""));
+                        ApiResponse.tree(response.text()).path("gitVersion").asText(""));
             }
         } catch (TimeoutException e) {
             ready.cancel(true);
@@ -96,14 +96,14 @@ final class ServerViews {
             return unanswered(e);
         }
         return switch (own) {
-            case StatusSample.RaftSample standing ->
-                named(standing, versions.getOrDefault(server.name(), "of unknown version"));
+            case StatusSample.RaftSample raft ->
+                named(raft, versions.getOrDefault(server.name(), "of unknown version"));
             case StatusSample.ReplicationSample stranger ->
                 new StatusSample.InvalidResponse("its datastore is not etcd");
             case StatusSample.ConnectionRefused closed ->
                 new StatusSample.ConnectionRefused("its etcd: " + closed.why());
-            case StatusSample.TimedOut mute -> new StatusSample.TimedOut("its etcd: " + mute.why());
-            case StatusSample.InvalidResponse garbled -> new StatusSample.InvalidResponse("its etcd: " + garbled.why());
+            case StatusSample.TimedOut timedOut -> new StatusSample.TimedOut("its etcd: " + timedOut.why());
+            case StatusSample.InvalidResponse invalid -> new StatusSample.InvalidResponse("its etcd: " + invalid.why());
         };
     }
 
@@ -115,17 +115,17 @@ final class ServerViews {
         return ApiOutcomes.timedOut(error) ? new StatusSample.TimedOut(text) : new StatusSample.InvalidResponse(text);
     }
 
-    private StatusSample.RaftSample named(StatusSample.RaftSample standing, String version) {
-        String leader = standing.leader();
+    private StatusSample.RaftSample named(StatusSample.RaftSample raft, String version) {
+        String leader = raft.leader();
         return new StatusSample.RaftSample(
-                standing.id(),
-                standing.role(),
+                raft.id(),
+                raft.role(),
                 leader == null ? null : namesByMember.getOrDefault(leader, leader),
-                standing.term(),
-                standing.index(),
-                standing.applied(),
-                "%s, etcd %s".formatted(version, standing.version()),
-                standing.databaseBytes(),
-                standing.alarms());
+                raft.term(),
+                raft.index(),
+                raft.applied(),
+                "%s, etcd %s".formatted(version, raft.version()),
+                raft.databaseBytes(),
+                raft.alarms());
     }
 }

@@ -70,7 +70,7 @@ public final class HostChecks {
                 "faults",
                 suits.ok()
                         ? "PostgreSQL can be killed, stopped, paused and isolated"
-                        : "none in PostgreSQL: " + suits.complaint());
+                        : "none in PostgreSQL: " + suits.errorText());
     }
 
     /** Returns the findings for a site's etcd. */

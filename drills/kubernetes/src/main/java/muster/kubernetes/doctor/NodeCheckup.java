@@ -77,25 +77,25 @@ public record NodeCheckup(
         Instant before = Instant.now();
         Shell.Result result = shell.run(QUESTION.with(data).with(List.copyOf(TOOLS.keySet())), DEADLINE);
         Instant after = Instant.now();
-        Map<String, Long> said = new TreeMap<>();
+        Map<String, Long> reported = new TreeMap<>();
         List<String> lacks = new ArrayList<>();
         for (String line : result.out().lines().toList()) {
             String[] words = line.split(" ", 2);
             if (words[0].equals("lacks")) {
                 lacks.add(words[1]);
             } else if (words.length == 2 && words[1].matches("\\d{1,18}")) {
-                said.put(words[0], Long.valueOf(words[1]));
+                reported.put(words[0], Long.valueOf(words[1]));
             }
         }
-        Long now = said.get("now");
-        Long user = said.get("user");
+        Long now = reported.get("now");
+        Long user = reported.get("user");
         if (now == null || user == null) {
             throw new ClusterException(
                     ErrorMessage.of("clock-unreadable", "%s: cannot read its clock: %s", node, result.describe()));
         }
-        Long free = said.get("free");
-        Long size = said.get("size");
-        Long snapshot = said.get("snapshot");
+        Long free = reported.get("free");
+        Long size = reported.get("size");
+        Long snapshot = reported.get("snapshot");
         return new NodeCheckup(
                 user,
                 lacks,

@@ -36,7 +36,7 @@ public final class SiteDoctor {
         SiteDoctor doctor = new SiteDoctor(examined);
         doctor.api();
         doctor.labels();
-        doctor.permissions("look", Permission.LOOK, "muster-look");
+        doctor.permissions("look", Permission.READ_ONLY, "muster-look");
         doctor.permissions("drill", Permission.DRILL, "muster-drill");
         if ("agent".equals(examined.access())) {
             doctor.permissions("enter", Permission.ENTER, "muster-drill");

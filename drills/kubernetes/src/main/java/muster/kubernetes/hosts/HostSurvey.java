@@ -92,12 +92,12 @@ public record HostSurvey(
             throw new IllegalArgumentException(unit);
         }
         Shell.Result result = shell.run(QUESTION.with(unit, String.valueOf(port)), DEADLINE);
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> reported = new HashMap<>();
         result.out().lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');
-            said.put(line.substring(0, space), line.substring(space + 1).strip());
+            reported.put(line.substring(0, space), line.substring(space + 1).strip());
         });
-        String load = said.get("load");
+        String load = reported.get("load");
         if (!result.ok() || load == null) {
             throw new ClusterException(ErrorMessage.of(
                     "systemd-silent",
@@ -106,14 +106,14 @@ public record HostSurvey(
                     unit,
                     result.describe()));
         }
-        Long pid = said.containsKey("pid") ? Long.valueOf(number(said.get("pid"), 0)) : null;
+        Long pid = reported.containsKey("pid") ? Long.valueOf(number(reported.get("pid"), 0)) : null;
         return new HostSurvey(
-                load.equals("not-found") ? load : Objects.requireNonNullElse(said.get("state"), "unknown"),
-                number(said.get("restarts"), 0),
+                load.equals("not-found") ? load : Objects.requireNonNullElse(reported.get("state"), "unknown"),
+                number(reported.get("restarts"), 0),
                 pid,
-                pid == null ? null : timers(said),
-                said.get("data"),
-                said.containsKey("serves") ? Boolean.valueOf("yes".equals(said.get("serves"))) : null);
+                pid == null ? null : timers(reported),
+                reported.get("data"),
+                reported.containsKey("serves") ? Boolean.valueOf("yes".equals(reported.get("serves"))) : null);
     }
 
     /** Returns whether the unit is running. */
@@ -134,10 +134,12 @@ public record HostSurvey(
         return Boolean.FALSE.equals(serves) ? "port %d is not served by %s".formatted(port, what) : null;
     }
 
-    private static Timers timers(Map<String, String> said) {
+    private static Timers timers(Map<String, String> reported) {
         return new Timers(
-                Duration.ofMillis(number(said.get("heartbeat"), ETCD.heartbeat().toMillis())),
-                Duration.ofMillis(number(said.get("election"), ETCD.election().toMillis())));
+                Duration.ofMillis(
+                        number(reported.get("heartbeat"), ETCD.heartbeat().toMillis())),
+                Duration.ofMillis(
+                        number(reported.get("election"), ETCD.election().toMillis())));
     }
 
     private static long number(@Nullable String text, long otherwise) {

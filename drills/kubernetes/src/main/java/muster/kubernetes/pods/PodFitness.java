@@ -147,9 +147,9 @@ public final class PodFitness {
 
     private static String describe(StatusSample.Response response) {
         return switch (response) {
-            case StatusSample.TimedOut mute -> mute.why();
+            case StatusSample.TimedOut timedOut -> timedOut.why();
             case StatusSample.ConnectionRefused closed -> closed.why();
-            case StatusSample.InvalidResponse garbled -> garbled.why();
+            case StatusSample.InvalidResponse invalid -> invalid.why();
             case StatusSample.RaftSample _ -> "it speaks etcd";
             case StatusSample.ReplicationSample _ -> "it answers";
         };

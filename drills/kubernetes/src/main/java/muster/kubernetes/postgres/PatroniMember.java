@@ -44,15 +44,15 @@ record PatroniMember(
         if (status == null) {
             return Optional.empty();
         }
-        Map<String, Object> told = json(status);
-        String location = text(told, "xlog_location");
+        Map<String, Object> reported = json(status);
+        String location = text(reported, "xlog_location");
         return Optional.of(new PatroniMember(
-                text(told, "state"),
-                text(told, "role"),
-                text(told, "timeline"),
+                text(reported, "state"),
+                text(reported, "role"),
+                text(reported, "timeline"),
                 location != null && location.matches("\\d{1,18}") ? Long.valueOf(location) : null,
-                text(told, "version"),
-                text(told, "api_url")));
+                text(reported, "version"),
+                text(reported, "api_url")));
     }
 
     /**

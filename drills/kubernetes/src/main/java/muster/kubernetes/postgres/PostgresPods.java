@@ -93,9 +93,10 @@ public final class PostgresPods {
     private List<String> addClusters(@Nullable String namespace, Map<Place, List<Pod>> found) {
         try {
             for (GenericKubernetesResource cluster : CloudNativePg.clusters(client, namespace)) {
-                ObjectMeta told = cluster.getMetadata();
+                ObjectMeta objectMeta = cluster.getMetadata();
                 found.computeIfAbsent(
-                        new Place(told.getNamespace(), told.getName(), PostgresManager.Kind.CLOUD_NATIVE_PG),
+                        new Place(
+                                objectMeta.getNamespace(), objectMeta.getName(), PostgresManager.Kind.CLOUD_NATIVE_PG),
                         missing -> new ArrayList<>());
             }
             return List.of();

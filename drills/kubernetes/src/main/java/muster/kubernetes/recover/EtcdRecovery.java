@@ -47,7 +47,7 @@ public final class EtcdRecovery {
      *
      * @param session runs the steps
      */
-    public EtcdRecovery(NodeAccess access, Procedure.Gate session) {
+    public EtcdRecovery(NodeAccess access, Procedure.Guards session) {
         this.script = new RecoveryScript(access, session);
     }
 
@@ -57,7 +57,7 @@ public final class EtcdRecovery {
     }
 
     /** Receives the progress of a recovery. */
-    public interface Witness {
+    public interface RecoveryListener {
         /** Called when a step begins. */
         void begins(PlannedStep step);
 
@@ -97,9 +97,9 @@ public final class EtcdRecovery {
      * @throws ClusterException if a step fails; this method may then be called again
      * @throws InterruptedException if this thread is interrupted; a step that is running on a node continues there
      */
-    public Ending run(RecoveryJournal journal, Witness witness) throws InterruptedException {
-        prepare(journal, witness);
-        return finish(journal, witness);
+    public Ending run(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
+        prepare(journal, listener);
+        return finish(journal, listener);
     }
 
     /**
@@ -108,20 +108,20 @@ public final class EtcdRecovery {
      * @throws ClusterException if a step fails; the recovery may then be continued or dropped
      * @throws InterruptedException if this thread is interrupted
      */
-    void prepare(RecoveryJournal journal, Witness witness) throws InterruptedException {
+    void prepare(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
         noteKeys(journal);
         List<PlannedStep> steps = PlannedStep.of(journal.begun());
-        perform(journal, steps.subList(0, border(steps)), witness);
+        perform(journal, steps.subList(0, border(steps)), listener);
     }
 
     /**
      * Runs the remaining steps. After the first of them has started, the recovery cannot be reverted and must be
      * completed.
      */
-    Ending finish(RecoveryJournal journal, Witness witness) throws InterruptedException {
+    Ending finish(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
         RecoveryEntry.Begun begun = journal.begun();
         List<PlannedStep> steps = PlannedStep.of(begun);
-        perform(journal, steps.subList(border(steps), steps.size()), witness);
+        perform(journal, steps.subList(border(steps), steps.size()), listener);
         MemberReport survivor = verified(begun);
         Ending ending = ending(journal, survivor);
         for (RecoverableServer server : begun.servers()) {
@@ -167,22 +167,22 @@ public final class EtcdRecovery {
         return border;
     }
 
-    private void perform(RecoveryJournal journal, List<PlannedStep> steps, Witness witness)
+    private void perform(RecoveryJournal journal, List<PlannedStep> steps, RecoveryListener listener)
             throws InterruptedException {
         RecoveryEntry.Begun begun = journal.begun();
         for (PlannedStep step : steps) {
             Optional<RecoveryEntry.Done> done = journal.done(step.name());
             if (done.isPresent()) {
-                witness.done(step, done.get().output());
+                listener.done(step, done.get().output());
                 continue;
             }
-            witness.begins(step);
+            listener.begins(step);
             if (step.verb().equals(PlannedStep.RESET)) {
                 requireAllDown(begun);
             }
             String text = script.step(step.server(), step.verb(), begun.id(), step.word(), step.limit());
             journal.append(new RecoveryEntry.Done(step.name(), Instant.now(), text));
-            witness.done(step, text);
+            listener.done(step, text);
         }
     }
 
@@ -291,8 +291,8 @@ public final class EtcdRecovery {
                 .map(MemberReport::place)
                 .filter(Objects::nonNull)
                 .findFirst();
-        Matcher told = REVISION.matcher(started.output());
-        long first = told.find() ? Long.parseLong(told.group(1)) : 0;
+        Matcher matcher = REVISION.matcher(started.output());
+        long first = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
         return begun.snapshot().isEmpty()
                 ? own.map(MemberReport.Place::revision).orElse(first)
                 : first;

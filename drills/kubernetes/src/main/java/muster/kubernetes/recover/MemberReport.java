@@ -73,30 +73,30 @@ public record MemberReport(
 
     /** Parses the output of the node's script. */
     static MemberReport of(String node, String lines) {
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> reported = new HashMap<>();
         lines.lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');
-            said.put(line.substring(0, space), line.substring(space + 1).strip());
+            reported.put(line.substring(0, space), line.substring(space + 1).strip());
         });
-        long term = number(said.get("term"));
-        long revision = number(said.get("revision"));
-        boolean voter = term != 0 && !said.containsKey("learner");
+        long term = number(reported.get("term"));
+        long revision = number(reported.get("revision"));
+        boolean voter = term != 0 && !reported.containsKey("learner");
         return new MemberReport(
                 node,
                 "",
-                Objects.requireNonNullElse(said.get("unit"), "unknown"),
-                said.containsKey("wal"),
-                said.containsKey("flag"),
-                said.containsKey("reset"),
-                said.get("taken"),
-                number(said.get("database")),
-                number(said.get("snapshots")),
-                number(said.get("room")),
-                said.containsKey("serves"),
-                Math.toIntExact(number(said.get("voters"))),
+                Objects.requireNonNullElse(reported.get("unit"), "unknown"),
+                reported.containsKey("wal"),
+                reported.containsKey("flag"),
+                reported.containsKey("reset"),
+                reported.get("taken"),
+                number(reported.get("database")),
+                number(reported.get("snapshots")),
+                number(reported.get("room")),
+                reported.containsKey("serves"),
+                Math.toIntExact(number(reported.get("voters"))),
                 revision,
                 voter,
-                voter ? new Place(term, number(said.get("index")), revision) : null);
+                voter ? new Place(term, number(reported.get("index")), revision) : null);
     }
 
     /** Returns a copy with the end of the log as read from the member's files. */

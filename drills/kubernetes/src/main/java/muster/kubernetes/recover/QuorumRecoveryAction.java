@@ -33,7 +33,7 @@ public final class QuorumRecoveryAction implements Procedure {
     /** The prefix of the drill's own keys. Messages name the keys of Kubernetes first. */
     private static final String WORKLOAD = "/muster/";
 
-    private final Context ground;
+    private final Context recoveryContext;
     private final RecoverableServer spared;
     private final boolean restores;
     private boolean left;
@@ -58,8 +58,8 @@ public final class QuorumRecoveryAction implements Procedure {
      * @param spared the server whose data the drill did not remove
      * @param restores true if its data is replaced by the snapshot that the drill saved on it
      */
-    public QuorumRecoveryAction(Context ground, RecoverableServer spared, boolean restores) {
-        this.ground = ground;
+    public QuorumRecoveryAction(Context recoveryContext, RecoverableServer spared, boolean restores) {
+        this.recoveryContext = recoveryContext;
         this.spared = spared;
         this.restores = restores;
     }
@@ -73,31 +73,31 @@ public final class QuorumRecoveryAction implements Procedure {
 
     @Override
     public Optional<String> left() {
-        return left ? Optional.of("muster recover etcd --site " + ground.site()) : Optional.empty();
+        return left ? Optional.of("muster recover etcd --site " + recoveryContext.site()) : Optional.empty();
     }
 
     @Override
-    public String perform(Gate session, Procedure.Witness witness) throws InterruptedException {
-        EtcdRecovery recovery = new EtcdRecovery(ground.access(), session);
-        List<MemberReport> accounts = recovery.survey(ground.servers());
+    public String perform(Guards session, Procedure.ProgressListener listener) throws InterruptedException {
+        EtcdRecovery recovery = new EtcdRecovery(recoveryContext.access(), session);
+        List<MemberReport> accounts = recovery.survey(recoveryContext.servers());
         String snapshot = restores ? recovery.saved(spared) : "";
-        MemberReport survivor = new SurvivorSelection(ground.site(), accounts)
+        MemberReport survivor = new SurvivorSelection(recoveryContext.site(), accounts)
                 .choose(restores ? spared.node() : null, Set.of(), restores);
         RecoveryEntry.Begun begun = begun(accounts, survivor.node(), snapshot);
-        try (RecoveryJournal journal = RecoveryJournal.begin(ground.root(), begun)) {
-            prepare(recovery, journal, told(witness));
+        try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), begun)) {
+            prepare(recovery, journal, adapt(listener));
             left = true;
-            EtcdRecovery.Ending ending = uninterrupted(() -> recovery.finish(journal, told(witness)));
+            EtcdRecovery.Ending ending = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
             left = false;
             return describe(begun, survivor, ending, journal.folder().resolve(EtcdRecovery.LOST));
         }
     }
 
-    private void prepare(EtcdRecovery recovery, RecoveryJournal journal, EtcdRecovery.Witness witness)
+    private void prepare(EtcdRecovery recovery, RecoveryJournal journal, EtcdRecovery.RecoveryListener listener)
             throws InterruptedException {
         boolean prepared = false;
         try {
-            recovery.prepare(journal, witness);
+            recovery.prepare(journal, listener);
             prepared = true;
         } finally {
             if (!prepared) {
@@ -113,7 +113,7 @@ public final class QuorumRecoveryAction implements Procedure {
     private void drop(RecoveryJournal journal) throws InterruptedException {
         left = true;
         uninterrupted(() -> {
-            new EtcdRecovery(ground.access()).drop(journal);
+            new EtcdRecovery(recoveryContext.access()).drop(journal);
             return journal;
         });
         left = false;
@@ -144,19 +144,19 @@ public final class QuorumRecoveryAction implements Procedure {
     private RecoveryEntry.Begun begun(List<MemberReport> accounts, String survivor, String snapshot) {
         Instant now = Instant.now();
         return new RecoveryEntry.Begun(
-                NAME.format(now), ground.site(), now, survivor, snapshot, ground.servers(), accounts);
+                NAME.format(now), recoveryContext.site(), now, survivor, snapshot, recoveryContext.servers(), accounts);
     }
 
-    private static EtcdRecovery.Witness told(Procedure.Witness witness) {
-        return new EtcdRecovery.Witness() {
+    private static EtcdRecovery.RecoveryListener adapt(Procedure.ProgressListener listener) {
+        return new EtcdRecovery.RecoveryListener() {
             @Override
             public void begins(PlannedStep step) {
-                witness.begins(step.verb(), "%s: %s".formatted(step.server().node(), step.command()));
+                listener.begins(step.verb(), "%s: %s".formatted(step.server().node(), step.command()));
             }
 
             @Override
             public void done(PlannedStep step, String text) {
-                witness.done(text);
+                listener.done(text);
             }
         };
     }

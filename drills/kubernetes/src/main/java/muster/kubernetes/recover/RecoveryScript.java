@@ -21,17 +21,17 @@ import muster.kubernetes.NodeAccess;
 final class RecoveryScript {
 
     private static final String NOBODY = "none";
-    private static final Duration LOOK = Duration.ofSeconds(20);
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
 
     private final NodeAccess access;
-    private final Procedure.Gate session;
+    private final Procedure.Guards session;
 
     /**
      * Creates the script.
      *
      * @param session runs the steps; read-only queries use {@code access} directly
      */
-    RecoveryScript(NodeAccess access, Procedure.Gate session) {
+    RecoveryScript(NodeAccess access, Procedure.Guards session) {
         this.access = access;
         this.session = session;
     }
@@ -39,7 +39,7 @@ final class RecoveryScript {
     /** Returns the report of a server. If the server cannot be queried, the report contains the reason. */
     MemberReport survey(RecoverableServer server) throws InterruptedException {
         try {
-            Shell.Result result = run(server, "survey", NOBODY, "", LOOK);
+            Shell.Result result = run(server, "survey", NOBODY, "", QUERY_LIMIT);
             if (!result.ok()) {
                 return MemberReport.closed(server.node(), result.describe());
             }
@@ -77,7 +77,7 @@ final class RecoveryScript {
      * @throws ClusterException if there is none, or if it is too old
      */
     String saved(RecoverableServer server) throws InterruptedException {
-        return require(server, run(server, "saved", NOBODY, "", LOOK)).strip();
+        return require(server, run(server, "saved", NOBODY, "", QUERY_LIMIT)).strip();
     }
 
     /** Returns every etcd key, as this server's member has it. */

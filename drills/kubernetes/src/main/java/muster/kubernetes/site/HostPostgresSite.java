@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostPostgresSite extends NodeSite {
 
     /** The socket of the server that runs on a retained copy of a server's data. */
-    public static final String REMAINS = "/run/muster-remains/.s.PGSQL.1";
+    public static final String RETAINED_SOCKET = "/run/muster-remains/.s.PGSQL.1";
 
     private static final String SCRIPT = "host-postgres.sh";
     private static final Duration FORGET_LIMIT = Duration.ofSeconds(5);
@@ -70,7 +70,7 @@ public final class HostPostgresSite extends NodeSite {
         this.filters = new PacketFilters(
                 new PacketFilters.FilterPlace(
                         identity.name(),
-                        kit().command("filter.sh"),
+                        nodeScripts().command("filter.sh"),
                         port,
                         port,
                         member -> host(member).server().address()),
@@ -96,8 +96,8 @@ public final class HostPostgresSite extends NodeSite {
     }
 
     @Override
-    public GuardConfig guarding(String node) {
-        GuardConfig usual = super.guarding(node);
+    public GuardConfig guardConfig(String node) {
+        GuardConfig usual = super.guardConfig(node);
         return new GuardConfig(
                 usual.command(), usual.alarm(), usual.returnsWithin().plus(copying));
     }
@@ -147,30 +147,30 @@ public final class HostPostgresSite extends NodeSite {
     }
 
     @Override
-    public ShellCommand script(ResolvedAction act) {
+    public ShellCommand script(ResolvedAction action) {
         throw ServerSite.unable("%s: for PostgreSQL on plain hosts, promote is the only action"
-                .formatted(act.member().name()));
+                .formatted(action.member().name()));
     }
 
     @Override
-    public Optional<Procedure> procedure(ResolvedAction act) {
-        return act instanceof ResolvedAction.Promote promote
+    public Optional<Procedure> procedure(ResolvedAction action) {
+        return action instanceof ResolvedAction.Promote promote
                 ? Optional.of(new HostPromotion(promote.member(), others(promote.member()), this::command))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<RetainedData> remains(Member member) {
-        return Optional.ofNullable(host(member).remains())
-                .map(remains -> new RetainedData(
-                        new Member(member.name(), member.node(), remains),
+    public Optional<RetainedData> retainedData(Member member) {
+        return Optional.ofNullable(host(member).retainedServer())
+                .map(retainedData -> new RetainedData(
+                        new Member(member.name(), member.node(), retainedData),
                         since -> command("kept", member).with(since),
-                        copy -> command("serve", member).with(copy, Objects.requireNonNull(remains.getUserInfo())),
+                        copy -> command("serve", member).with(copy, Objects.requireNonNull(retainedData.getUserInfo())),
                         command("end-serve", member)));
     }
 
     private ShellCommand command(String verb, Member member) {
-        return kit().command(SCRIPT).with(verb, member.name());
+        return nodeScripts().command(SCRIPT).with(verb, member.name());
     }
 
     private List<Member> others(Member member) {

@@ -46,19 +46,19 @@ final class HostPromotion implements Procedure {
     }
 
     @Override
-    public String perform(Gate session, Witness witness) throws InterruptedException {
+    public String perform(Guards session, ProgressListener witness) throws InterruptedException {
         for (Member other : others) {
             step(ALLOW, other, CONFIRMS, session, witness);
         }
         return step("promote", standby, PROMOTES, session, witness);
     }
 
-    private String step(String verb, Member member, Duration limit, Gate session, Witness witness)
+    private String step(String verb, Member member, Duration limit, Guards session, ProgressListener witness)
             throws InterruptedException {
         witness.begins(verb, member.name());
         Shell.Result result = session.run(member.node(), commands.apply(verb, member), limit);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.complaint()));
+            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
         witness.done(result.describe());
         return result.describe();

@@ -42,15 +42,15 @@ public final class ManagedSite extends PodsSite {
     /**
      * Creates the site. It connects at the first request.
      *
-     * @param ground the cluster on which the pods run; a drill locks the nodes that its identity lists
+     * @param location the cluster on which the pods run; a drill locks the nodes that its identity lists
      * @param kept the servers and their manager
      * @param access the access to the nodes; closed with this object
      * @param policy the permitted faults
      * @param question how long one status request takes on the path that the clients use
      */
     public ManagedSite(
-            PodSite.PodPlace ground, ManagedInstance kept, NodeAccess access, FaultPolicy policy, Duration question) {
-        super(ground, access, question);
+            PodSite.PodPlace location, ManagedInstance kept, NodeAccess access, FaultPolicy policy, Duration question) {
+        super(location, access, question);
         this.kept = kept;
         this.policy = policy;
     }
@@ -76,7 +76,7 @@ public final class ManagedSite extends PodsSite {
         }
         return kept.switchover()
                 .scripts(
-                        kit().command(kept.switchover().script()),
+                        nodeScripts().command(kept.switchover().script()),
                         server(switchover.member()),
                         successor(switchover.others()));
     }
@@ -96,8 +96,8 @@ public final class ManagedSite extends PodsSite {
     }
 
     @Override
-    public ShellCommand script(ResolvedAction act) {
-        throw refused(act.member(), "what this drill does by hand");
+    public ShellCommand script(ResolvedAction action) {
+        throw refused(action.member(), "what this drill does by hand");
     }
 
     /** Prefers a synchronous standby: in synchronous mode, Patroni rejects any other candidate. */

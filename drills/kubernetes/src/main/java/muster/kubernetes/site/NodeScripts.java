@@ -102,7 +102,7 @@ final class NodeScripts {
     }
 
     /** Returns the configuration of the node guard. */
-    GuardConfig guarding() {
+    GuardConfig guardConfig() {
         return new GuardConfig(
                 command("guard.sh").with(guard()),
                 ShellCommand.script("exec sh \"$@\"", folder + "/recovery-timer.sh", folder, guard()),

@@ -31,7 +31,7 @@ abstract class NodeSite implements Site {
         return access;
     }
 
-    final NodeScripts kit() {
+    final NodeScripts nodeScripts() {
         return nodeScripts;
     }
 
@@ -68,9 +68,9 @@ abstract class NodeSite implements Site {
     }
 
     @Override
-    public GuardConfig guarding(String node) {
+    public GuardConfig guardConfig(String node) {
         requireNode(node);
-        return nodeScripts.guarding();
+        return nodeScripts.guardConfig();
     }
 
     private void requireNode(String node) {

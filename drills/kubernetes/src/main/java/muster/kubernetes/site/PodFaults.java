@@ -95,9 +95,9 @@ final class PodFaults {
     }
 
     /** Returns the command for an action on a server. */
-    ShellCommand script(ResolvedAction act) {
-        Member member = act.member();
-        return switch (act) {
+    ShellCommand script(ResolvedAction action) {
+        Member member = action.member();
+        return switch (action) {
             case ResolvedAction.Promote _ -> injecting(member, "promote");
             case ResolvedAction.Rejoin _ -> injecting(member, "rejoin");
             case ResolvedAction.Rebuild _ -> injecting(member, "rebuild");
@@ -117,9 +117,9 @@ final class PodFaults {
         return injecting(member, verb).with(words);
     }
 
-    RetainedData remains(Member member) {
+    RetainedData retainedData(Member member) {
         return new RetainedData(
-                new Member(member.name(), member.node(), server(member).remains()),
+                new Member(member.name(), member.node(), server(member).retainedServer()),
                 since -> verb(member, "remains", since),
                 copy -> verb(member, "remains-serve", copy),
                 verb(member, "remains-end"));
@@ -135,9 +135,12 @@ final class PodFaults {
                 healing(member, "plain"));
     }
 
-    private FaultScripts scripts(Member member, String inject, String bit, String heal, String clean) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal, String clean) {
         return new FaultScripts(
-                injecting(member, inject), injecting(member, bit), healing(member, heal), healing(member, clean));
+                injecting(member, inject),
+                injecting(member, verifyInjected),
+                healing(member, heal),
+                healing(member, clean));
     }
 
     private FaultScripts thenRejoin(Member member, FaultScripts filter) {

@@ -9,9 +9,9 @@ import muster.kubernetes.pods.ServerPod;
  *
  * @param pod the pod in which it runs
  * @param client the server's address
- * @param remains the address of a second server, which is started on a copy of this server's data to inspect it
+ * @param retainedServer the address of a second server, which is started on a copy of this server's data to inspect it
  */
-public record PodServer(ServerPod pod, URI client, URI remains) {
+public record PodServer(ServerPod pod, URI client, URI retainedServer) {
 
     /** Returns this server as a member of the store. */
     Member member() {

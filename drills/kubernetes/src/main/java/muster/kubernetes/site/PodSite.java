@@ -28,18 +28,19 @@ public final class PodSite extends PodsSite {
     /**
      * Creates the site. It connects at the first request.
      *
-     * @param ground the cluster on which the pods run
+     * @param location the cluster on which the pods run
      * @param servers the servers, in a stable order; at least one
      * @param access the access to the nodes; closed with this object
      * @param policy the permitted faults
      * @param question how long one status request takes on the path that the clients use
      */
-    public PodSite(PodPlace ground, List<PodServer> servers, NodeAccess access, FaultPolicy policy, Duration question) {
-        super(ground, access, question);
+    public PodSite(
+            PodPlace location, List<PodServer> servers, NodeAccess access, FaultPolicy policy, Duration question) {
+        super(location, access, question);
         this.servers = List.copyOf(servers);
         this.policy = policy;
-        this.node = new NodeLossFault(kit(), ground.voters(), access);
-        this.faults = new PodFaults(kit(), this.servers, access, node);
+        this.node = new NodeLossFault(nodeScripts(), location.voters(), access);
+        this.faults = new PodFaults(nodeScripts(), this.servers, access, node);
     }
 
     /**
@@ -83,13 +84,13 @@ public final class PodSite extends PodsSite {
     }
 
     @Override
-    public ShellCommand script(ResolvedAction act) {
-        return faults.script(act);
+    public ShellCommand script(ResolvedAction action) {
+        return faults.script(action);
     }
 
     @Override
-    public Optional<RetainedData> remains(Member member) {
-        return Optional.of(faults.remains(member));
+    public Optional<RetainedData> retainedData(Member member) {
+        return Optional.of(faults.retainedData(member));
     }
 
     /**

@@ -13,9 +13,9 @@ abstract class PodsSite extends NodeSite {
     private final PodSet pods;
     private final Duration question;
 
-    PodsSite(PodSite.PodPlace ground, NodeAccess access, Duration question) {
-        super(ground.identity(), access);
-        this.pods = ground.pods();
+    PodsSite(PodSite.PodPlace location, NodeAccess access, Duration question) {
+        super(location.identity(), access);
+        this.pods = location.pods();
         this.question = question;
     }
 

@@ -25,7 +25,7 @@ final class QuorumLossFault {
     private static final String STEPS = "recover.sh";
 
     private final NodeScripts nodeScripts;
-    private final QuorumRecoveryAction.Context ground;
+    private final QuorumRecoveryAction.Context recoveryContext;
 
     /**
      * Creates the fault.
@@ -35,7 +35,7 @@ final class QuorumLossFault {
     QuorumLossFault(
             String site, NodeScripts nodeScripts, List<SiteServer> servers, NodeAccess access, Path recoveries) {
         this.nodeScripts = nodeScripts;
-        this.ground = new QuorumRecoveryAction.Context(
+        this.recoveryContext = new QuorumRecoveryAction.Context(
                 site,
                 servers.stream()
                         .map(server -> new RecoverableServer(server.node(), server.address(), server.data()))
@@ -51,7 +51,7 @@ final class QuorumLossFault {
      */
     FaultScripts lose(Member member) {
         Shell.Result result = NodePrecheck.ask(
-                ground.access(),
+                recoveryContext.access(),
                 member.node(),
                 ShellCommand.resource(NodeScripts.class, DISK).with(arguments("check", member)));
         if (!result.ok()) {
@@ -73,8 +73,8 @@ final class QuorumLossFault {
      *
      * @throws UserException if the cluster has fewer than three servers, or an even number of them
      */
-    Optional<Procedure> procedure(ResolvedAction act) {
-        return switch (act) {
+    Optional<Procedure> procedure(ResolvedAction action) {
+        return switch (action) {
             case ResolvedAction.Recover recover -> Optional.of(rebuilt(recover.member(), false));
             case ResolvedAction.Restore restore -> Optional.of(rebuilt(restore.member(), true));
             case ResolvedAction.Snapshot _,
@@ -87,22 +87,22 @@ final class QuorumLossFault {
     }
 
     private Procedure rebuilt(Member spared, boolean restores) {
-        int servers = ground.servers().size();
+        int servers = recoveryContext.servers().size();
         if (servers < 3 || servers % 2 == 0) {
             throw new UserException(
                     ErrorMessage.of(
                             "too-few-servers",
                             "%s has %d server%s with etcd; this drill needs three or another odd number",
-                            ground.site(),
+                            recoveryContext.site(),
                             servers,
                             servers == 1 ? "" : "s"),
                     "choose another drill: muster drills");
         }
-        return new QuorumRecoveryAction(ground, server(spared), restores);
+        return new QuorumRecoveryAction(recoveryContext, server(spared), restores);
     }
 
     private RecoverableServer server(Member member) {
-        return ground.servers().stream()
+        return recoveryContext.servers().stream()
                 .filter(server -> server.node().equals(member.node()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no server " + member.node()));

@@ -156,9 +156,9 @@ final class ServerFaults {
     }
 
     /** Returns the procedure for an action that involves several nodes; empty if the action involves only one. */
-    Optional<Procedure> procedure(ResolvedAction act) {
-        Optional<Procedure> procedure = recovery.procedure(act);
-        procedure.ifPresent(_ -> requireK3s(act.member()));
+    Optional<Procedure> procedure(ResolvedAction action) {
+        Optional<Procedure> procedure = recovery.procedure(action);
+        procedure.ifPresent(_ -> requireK3s(action.member()));
         return procedure;
     }
 
@@ -186,9 +186,12 @@ final class ServerFaults {
                 command("answers", member).and(filter.verifyRecovered()));
     }
 
-    private FaultScripts scripts(Member member, String inject, String bit, String heal, String clean) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal, String clean) {
         return new FaultScripts(
-                command(inject, member), command(bit, member), command(heal, member), command(clean, member));
+                command(inject, member),
+                command(verifyInjected, member),
+                command(heal, member),
+                command(clean, member));
     }
 
     private ShellCommand command(String verb, Member member) {

@@ -72,7 +72,7 @@ public final class ServerSite extends NodeSite {
         this.timers = timers;
         this.policy = policy;
         this.manualStep = manualStep;
-        this.faults = new ServerFaults(identity.name(), unit, kit(), this.servers, access, recoveries);
+        this.faults = new ServerFaults(identity.name(), unit, nodeScripts(), this.servers, access, recoveries);
     }
 
     /**
@@ -108,18 +108,18 @@ public final class ServerSite extends NodeSite {
     @Override
     public FaultScripts scripts(ResolvedFault fault) {
         policy.require(fault.member().node(), ServerFaults.id(fault));
-        requireDoorStays(fault);
+        requireNodeAccessSurvives(fault);
         return faults.scripts(fault);
     }
 
     @Override
-    public ShellCommand script(ResolvedAction act) {
-        return switch (act) {
+    public ShellCommand script(ResolvedAction action) {
+        return switch (action) {
             case ResolvedAction.Replace replace -> faults.replace(replace.member());
-            case ResolvedAction.Promote _ -> throw unknown(act, "promote");
-            case ResolvedAction.Rejoin _ -> throw unknown(act, "rejoin");
-            case ResolvedAction.Rebuild _ -> throw unknown(act, "rebuild");
-            case ResolvedAction.CancelWaiting _ -> throw unknown(act, "cancel-waiting");
+            case ResolvedAction.Promote _ -> throw unknown(action, "promote");
+            case ResolvedAction.Rejoin _ -> throw unknown(action, "rejoin");
+            case ResolvedAction.Rebuild _ -> throw unknown(action, "rebuild");
+            case ResolvedAction.CancelWaiting _ -> throw unknown(action, "cancel-waiting");
             case ResolvedAction.Snapshot snapshot -> faults.snapshot(snapshot.member());
             case ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw new IllegalArgumentException("it takes more than one node: see procedure");
@@ -128,16 +128,17 @@ public final class ServerSite extends NodeSite {
 
     /** A recovery stops every server. Therefore the policy must permit it on all of them before it starts on any. */
     @Override
-    public Optional<Procedure> procedure(ResolvedAction act) {
-        Optional<Procedure> procedure = faults.procedure(act);
+    public Optional<Procedure> procedure(ResolvedAction action) {
+        Optional<Procedure> procedure = faults.procedure(action);
         if (procedure.isPresent()) {
             servers.forEach(server -> policy.require(server.node(), "lose-disk"));
         }
         return procedure;
     }
 
-    private static UserException unknown(ResolvedAction act, String word) {
-        return unable("%s: %s is known in the lab only".formatted(act.member().name(), word));
+    private static UserException unknown(ResolvedAction action, String word) {
+        return unable(
+                "%s: %s is known in the lab only".formatted(action.member().name(), word));
     }
 
     @Override
@@ -171,7 +172,7 @@ public final class ServerSite extends NodeSite {
     }
 
     /** The node agent is accessed through the node's kubelet, which is part of the K3s server process. */
-    private void requireDoorStays(ResolvedFault fault) {
+    private void requireNodeAccessSurvives(ResolvedFault fault) {
         boolean endsKubelet = switch (fault) {
             case ResolvedFault.Kill _,
                     ResolvedFault.Terminate _,

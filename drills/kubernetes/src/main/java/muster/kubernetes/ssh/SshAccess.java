@@ -99,7 +99,7 @@ public final class SshAccess implements NodeAccess {
 
     @Override
     public MachineIdentity machine(String node) throws InterruptedException {
-        return door(node).identity();
+        return visited(node).identity();
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class SshAccess implements NodeAccess {
     public int forward(String node, String target) throws InterruptedException {
         String text = "";
         for (int attempt = 0; attempt < PORT_ATTEMPTS; attempt++) {
-            door(node);
+            visited(node);
             int local = freePort();
             String mapping = "127.0.0.1:%d:%s".formatted(local, target);
             SshProgram.Ended ended = control(node, "forward", "-L", mapping);
@@ -164,10 +164,10 @@ public final class SshAccess implements NodeAccess {
     }
 
     private Shell.Result run(String node, ShellCommand command, Duration deadline) throws InterruptedException {
-        VisitedMachine door = door(node);
+        VisitedMachine visited = visited(node);
         RemoteScript remote = new RemoteScript(command, deadline);
         List<String> ssh = ssh(node, "ControlMaster=no");
-        ssh.addAll(List.of("-T", node, (door.root() ? "" : "sudo -n ") + "sh -c '" + RemoteScript.RUNNER + "'"));
+        ssh.addAll(List.of("-T", node, (visited.root() ? "" : "sudo -n ") + "sh -c '" + RemoteScript.RUNNER + "'"));
         SshProgram.Ended ended = SshProgram.run(ssh, remote.input(), deadline);
         Shell.Result result = remote.result(ended.out(), ended.err()).orElse(null);
         if (!ended.inTime()) {
@@ -196,9 +196,9 @@ public final class SshAccess implements NodeAccess {
      */
     public List<String> enter(String node, boolean terminal, ShellCommand command) throws InterruptedException {
         String text = ShellCommand.of("sh", "-c", command.text()).text();
-        VisitedMachine door = door(node);
+        VisitedMachine visited = visited(node);
         List<String> ssh = ssh(node, "ControlMaster=no");
-        ssh.addAll(List.of(terminal ? "-tt" : "-T", node, (door.root() ? "" : "sudo -n ") + text));
+        ssh.addAll(List.of(terminal ? "-tt" : "-T", node, (visited.root() ? "" : "sudo -n ") + text));
         return ssh;
     }
 
@@ -206,7 +206,7 @@ public final class SshAccess implements NodeAccess {
      * Returns the machine behind a node's name, and connects to it if necessary. Only one thread at a time connects
      * to the same node.
      */
-    private VisitedMachine door(String node) throws InterruptedException {
+    private VisitedMachine visited(String node) throws InterruptedException {
         VisitedMachine known = machines.get(node);
         if (known != null) {
             return known;

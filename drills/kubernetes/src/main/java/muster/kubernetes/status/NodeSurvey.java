@@ -75,29 +75,29 @@ public record NodeSurvey(
      */
     public static NodeSurvey of(String node, Shell shell) throws InterruptedException {
         Shell.Result result = shell.run(QUESTION, DEADLINE);
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> reported = new HashMap<>();
         result.out().lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');
-            said.put(line.substring(0, space), line.substring(space + 1).strip());
+            reported.put(line.substring(0, space), line.substring(space + 1).strip());
         });
-        String data = said.get("data");
+        String data = reported.get("data");
         if (!result.ok() || data == null) {
             throw new ClusterException(ErrorMessage.of(
                     "settings-unreadable", "%s: its settings cannot be read: %s", node, result.describe()));
         }
         return new NodeSurvey(
-                Objects.requireNonNullElse(said.get("unit"), "unknown"),
-                number(said.get("restarts"), 0),
+                Objects.requireNonNullElse(reported.get("unit"), "unknown"),
+                number(reported.get("restarts"), 0),
                 data,
-                said.get("member"),
-                said.containsKey("wal"),
-                said.containsKey("sqlite"),
-                said.get("endpoint"),
+                reported.get("member"),
+                reported.containsKey("wal"),
+                reported.containsKey("sqlite"),
+                reported.get("endpoint"),
                 new Timers(
+                        Duration.ofMillis(number(
+                                reported.get("heartbeat"), K3S.heartbeat().toMillis())),
                         Duration.ofMillis(
-                                number(said.get("heartbeat"), K3S.heartbeat().toMillis())),
-                        Duration.ofMillis(
-                                number(said.get("election"), K3S.election().toMillis()))));
+                                number(reported.get("election"), K3S.election().toMillis()))));
     }
 
     /**

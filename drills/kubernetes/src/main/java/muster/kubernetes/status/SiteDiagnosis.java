@@ -87,30 +87,30 @@ public final class SiteDiagnosis {
     }
 
     private SiteStatus.NodeRow row(KnownNode node) {
-        NodeFacts told = facts.get(node.name());
+        NodeFacts nodeFacts = facts.get(node.name());
         NodeSurvey survey = snapshot.surveys().get(node.name());
-        @Nullable Long heartbeat = told == null ? null : age(told.heartbeat());
-        if (told != null && !"True".equals(told.ready())) {
+        @Nullable Long heartbeat = nodeFacts == null ? null : age(nodeFacts.heartbeat());
+        if (nodeFacts != null && !"True".equals(nodeFacts.ready())) {
             findings.add("%s is not ready: %s%s"
                     .formatted(
                             node.name(),
-                            told.readyWhy() == null ? "no reason is given" : told.readyWhy(),
+                            nodeFacts.readyWhy() == null ? "no reason is given" : nodeFacts.readyWhy(),
                             heartbeat == null ? "" : ", last kubelet heartbeat %d s ago".formatted(heartbeat)));
         }
         if (survey != null && !survey.unit().equals("active")) {
             findings.add("%s: k3s.service is %s".formatted(node.name(), survey.unit()));
             next.add("ssh %s journalctl -u k3s -n 50".formatted(node.name()));
         }
-        NodeFacts.Voter voter = told == null ? null : told.voter();
+        NodeFacts.Voter voter = nodeFacts == null ? null : nodeFacts.voter();
         if (voter != null && !voter.status().equals("True")) {
             findings.add("%s: its etcd member has no vote: %s".formatted(node.name(), voter.reason()));
         }
         return new SiteStatus.NodeRow(
                 node.name(),
                 node.server(),
-                told == null ? null : told.ready(),
+                nodeFacts == null ? null : nodeFacts.ready(),
                 heartbeat,
-                told == null ? null : told.version(),
+                nodeFacts == null ? null : nodeFacts.version(),
                 survey == null ? null : survey.unit(),
                 survey == null ? null : Long.valueOf(survey.restarts()),
                 snapshot.member(node),

@@ -51,7 +51,7 @@ public final class SiteInspector implements AutoCloseable {
     }
 
     /** The facts from one API server, or the reason why none responded. */
-    private record Told(@Nullable ClusterFacts facts, String words) {}
+    private record ApiResult(@Nullable ClusterFacts facts, String words) {}
 
     /** The survey of a server, or the reason why it failed. */
     private record Surveyed(String node, @Nullable NodeSurvey survey, String why) {}
@@ -63,12 +63,12 @@ public final class SiteInspector implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted
      */
     public SiteSnapshot inspect() throws InterruptedException {
-        Future<Told> api = threads.submit(this::askApi);
+        Future<ApiResult> api = threads.submit(this::askApi);
         List<Future<Surveyed>> asked = known.isEmpty() ? List.of() : survey(known);
-        Told told = get(api);
-        if (told.facts() != null) {
+        ApiResult apiResult = get(api);
+        if (apiResult.facts() != null) {
             List<KnownNode> seen =
-                    told.facts().nodes().stream().map(SiteInspector::known).toList();
+                    apiResult.facts().nodes().stream().map(SiteInspector::known).toList();
             if (known.isEmpty()) {
                 asked = survey(seen);
             }
@@ -88,8 +88,8 @@ public final class SiteInspector implements AutoCloseable {
         return new SiteSnapshot(
                 site,
                 kubeconfig.context(),
-                told.facts(),
-                told.words(),
+                apiResult.facts(),
+                apiResult.words(),
                 known,
                 surveys,
                 closed,
@@ -103,17 +103,17 @@ public final class SiteInspector implements AutoCloseable {
         servers.values().forEach(ApiServer::close);
     }
 
-    private Told askApi() throws InterruptedException {
+    private ApiResult askApi() throws InterruptedException {
         String text = "";
         for (URI server : candidates()) {
             ApiServer api = servers.computeIfAbsent(server, at -> ApiServer.of(kubeconfig, at));
             try {
-                return new Told(api.inspect(), text.isEmpty() ? "" : "%s; %s answers".formatted(text, server));
+                return new ApiResult(api.inspect(), text.isEmpty() ? "" : "%s; %s answers".formatted(text, server));
             } catch (ClusterException e) {
                 text = text.isEmpty() ? String.valueOf(e.getMessage()) : text + ", nor does " + server;
             }
         }
-        return new Told(null, text);
+        return new ApiResult(null, text);
     }
 
     private List<URI> candidates() {

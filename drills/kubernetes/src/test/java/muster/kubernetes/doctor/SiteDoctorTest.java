@@ -49,7 +49,8 @@ final class SiteDoctorTest {
             checkups.put(name, WELL);
             listed.add(new ListedMember(name + "-aa", false));
         }
-        for (List<Permission> each : List.of(Permission.LOOK, Permission.DRILL, Permission.ENTER, Permission.PODS)) {
+        for (List<Permission> each :
+                List.of(Permission.READ_ONLY, Permission.DRILL, Permission.ENTER, Permission.PODS)) {
             each.forEach(one -> granted.put(one, true));
         }
     }

@@ -219,8 +219,8 @@ class QuorumRecoveryActionTest {
         assertThat(nodes.gated).isEmpty();
     }
 
-    private static EtcdRecovery.Witness told() {
-        return new EtcdRecovery.Witness() {
+    private static EtcdRecovery.RecoveryListener told() {
+        return new EtcdRecovery.RecoveryListener() {
             @Override
             public void begins(PlannedStep step) {}
 
@@ -229,7 +229,7 @@ class QuorumRecoveryActionTest {
         };
     }
 
-    private static final class Quiet implements Procedure.Witness {
+    private static final class Quiet implements Procedure.ProgressListener {
         @Override
         public void begins(String word, String text) {}
 

@@ -113,7 +113,7 @@ class HostileTextTest {
                     List.of());
             List<String> done = new ArrayList<>();
             try (RecoveryJournal journal = RecoveryJournal.begin(folder.resolve(begun.id() + text.length()), begun)) {
-                new EtcdRecovery((ShellDoors) this::shell).run(journal, new EtcdRecovery.Witness() {
+                new EtcdRecovery((ShellDoors) this::shell).run(journal, new EtcdRecovery.RecoveryListener() {
                     @Override
                     public void begins(PlannedStep step) {}
 

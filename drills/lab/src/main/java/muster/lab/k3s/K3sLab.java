@@ -42,7 +42,7 @@ public final class K3sLab {
      * @param lab the running cluster
      * @param already true if it was already running
      */
-    public record Raised(K3sLab lab, boolean already) {}
+    public record Started(K3sLab lab, boolean already) {}
 
     /**
      * Starts a cluster and waits until every server is ready and an etcd voter, unless a cluster with that number
@@ -55,14 +55,14 @@ public final class K3sLab {
      *     required program is missing, or if the cluster does not become ready
      * @throws InterruptedException if this thread is interrupted; nothing remains
      */
-    public static Raised up(Path path, K3sLabSpec order, Consumer<String> progress) throws InterruptedException {
+    public static Started up(Path path, K3sLabSpec order, Consumer<String> progress) throws InterruptedException {
         requireRoot(K3sLabSpec.command(order.servers()));
         Requirements.checkK3s();
         K3sFolder folder = new K3sFolder(path);
         try (var _ = LabLock.take(folder.lab(), progress)) {
-            Optional<K3sLab> standing = find(path);
-            if (standing.isPresent()) {
-                K3sLab lab = standing.get();
+            Optional<K3sLab> running = find(path);
+            if (running.isPresent()) {
+                K3sLab lab = running.get();
                 if (lab.facts.servers().size() != order.servers()) {
                     throw new UserException(
                             ErrorMessage.of(
@@ -72,11 +72,11 @@ public final class K3sLab {
                                     K3sFacts.describe(order.servers())),
                             Suggestion.of("muster lab down && %s", K3sLabSpec.command(order.servers())));
                 }
-                return new Raised(lab, true);
+                return new Started(lab, true);
             }
             clear(folder);
             DiskSpaceCheck.require(path, order);
-            return new Raised(raise(folder, order, progress), false);
+            return new Started(raise(folder, order, progress), false);
         }
     }
 

@@ -22,11 +22,11 @@ final class NspawnMachines {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final K3sFolder folder;
-    private final LabBootstrap unshared;
+    private final LabBootstrap bootstrap;
 
-    private NspawnMachines(K3sFolder folder, LabBootstrap unshared) {
+    private NspawnMachines(K3sFolder folder, LabBootstrap bootstrap) {
         this.folder = folder;
-        this.unshared = unshared;
+        this.bootstrap = bootstrap;
     }
 
     static NspawnMachines start(K3sFolder folder) {
@@ -59,15 +59,15 @@ final class NspawnMachines {
      * @throws UserException if one of them fails to start
      */
     void awaitStarted(Consumer<String> progress) throws InterruptedException {
-        BufferedReader told = unshared.process().inputReader();
+        BufferedReader reader = bootstrap.process().inputReader();
         try {
             while (true) {
-                if (!told.ready()) {
+                if (!reader.ready()) {
                     requireAlive();
                     Thread.sleep(PAUSE);
                     continue;
                 }
-                String line = told.readLine();
+                String line = reader.readLine();
                 if (line.equals("started")) {
                     return;
                 }
@@ -88,7 +88,7 @@ final class NspawnMachines {
      * @throws UserException if it has ended
      */
     void requireAlive() {
-        if (!unshared.process().isAlive()) {
+        if (!bootstrap.process().isAlive()) {
             String text = Lab.lastLine(folder.log());
             throw failed(text.isEmpty() ? "its first process ended without a message" : text);
         }
@@ -104,15 +104,15 @@ final class NspawnMachines {
 
     /** Returns the lab's first process. All machines end with it. */
     FirstProcess first() {
-        return unshared.first();
+        return bootstrap.first();
     }
 
     void letStay() {
-        unshared.letStay();
+        bootstrap.letStay();
     }
 
     /** Kills the machines, and waits until all their processes have ended. */
     void end() {
-        unshared.end();
+        bootstrap.end();
     }
 }

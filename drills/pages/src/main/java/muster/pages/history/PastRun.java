@@ -48,7 +48,7 @@ public record PastRun(
     static final int LAST_JUDGED_EXIT = 2;
 
     static PastRun of(String run, Findings findings, List<String> files) {
-        RunOutcome standing = RunOutcome.of(findings);
+        RunOutcome runOutcome = RunOutcome.of(findings);
         return new PastRun(
                 run,
                 findings.facts().drill(),
@@ -58,13 +58,13 @@ public record PastRun(
                 conditions(findings),
                 "%s %s".formatted(findings.facts().store(), findings.facts().storeVersion()),
                 findings.exit(),
-                standing.css(),
-                standing.description(),
+                runOutcome.css(),
+                runOutcome.description(),
                 findings.sentence(),
                 List.of(Indicator.values()).stream()
                         .flatMap(indicator -> indicator.measure(findings).stream())
                         .toList(),
-                excluded(findings, standing),
+                excluded(findings, runOutcome),
                 files);
     }
 
@@ -87,9 +87,9 @@ public record PastRun(
                                 timers.election().toMillis());
     }
 
-    private static @Nullable String excluded(Findings findings, RunOutcome standing) {
+    private static @Nullable String excluded(Findings findings, RunOutcome runOutcome) {
         if (findings.exit() > LAST_JUDGED_EXIT) {
-            return standing.description();
+            return runOutcome.description();
         }
         return findings.verdicts().stream()
                 .filter(judged -> FaultEffective.isNamed(judged.check())

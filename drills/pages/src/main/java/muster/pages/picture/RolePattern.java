@@ -11,7 +11,7 @@ enum RolePattern {
     NO_LEADER("no-leader", "no leader", "M-1 7l8-8M-1 1l2-2M5 7l2-2"),
     DEAD("dead", "dead", "M-1 -1l8 8M-1 7l8-8"),
     SILENT("silent", "silent", "M3 3h.01"),
-    GARBLED("garbled", "garbled", "M3 -1v8");
+    INVALID("garbled", "garbled", "M3 -1v8");
 
     private final String state;
     private final String label;
@@ -41,7 +41,7 @@ enum RolePattern {
             case LEADER -> terms.leader();
             case FOLLOWER -> terms.follower();
             case NO_LEADER -> terms.alone();
-            case LEARNER, DEAD, SILENT, GARBLED -> label;
+            case LEARNER, DEAD, SILENT, INVALID -> label;
         };
     }
 

@@ -57,7 +57,7 @@ final class IdentifyingNames {
             add(Identity.NODE, fault.node());
             add(Identity.MEMBER, fault.member());
         }
-        evidence.events(Event.ActionStarted.class).forEach(act -> add(Identity.MEMBER, act.member()));
+        evidence.events(Event.ActionStarted.class).forEach(action -> add(Identity.MEMBER, action.member()));
         for (Event.ClusterStateChanged seen : evidence.events(Event.ClusterStateChanged.class)) {
             String[] words = seen.what().split(" ", 2);
             if (words.length == 2) {

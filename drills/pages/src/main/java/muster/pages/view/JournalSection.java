@@ -66,14 +66,15 @@ final class JournalSection {
                 new Fact(
                         "NODE NOT CLEAN, fault %d".formatted(node.injection()),
                         "%s. To heal it by hand: %s".formatted(node.evidence(), node.remedy()));
-            case Event.ActionStarted act ->
-                new Fact("%s of %s ordered".formatted(act.action(), act.member()), act.command());
-            case Event.ActionCompleted act -> new Fact("act of step %s done".formatted(act.step()), act.evidence());
-            case Event.ActionFailed act -> new Fact("act of step %s failed".formatted(act.step()), act.why());
-            case Event.ActionIncomplete act ->
+            case Event.ActionStarted action ->
+                new Fact("%s of %s ordered".formatted(action.action(), action.member()), action.command());
+            case Event.ActionCompleted action ->
+                new Fact("act of step %s done".formatted(action.step()), action.evidence());
+            case Event.ActionFailed action -> new Fact("act of step %s failed".formatted(action.step()), action.why());
+            case Event.ActionIncomplete action ->
                 new Fact(
-                        "ACT HALF DONE, step %s".formatted(act.step()),
-                        "%s. To go on: %s".formatted(act.what(), act.remedy()));
+                        "ACT HALF DONE, step %s".formatted(action.step()),
+                        "%s. To go on: %s".formatted(action.what(), action.remedy()));
             case Event.RedundancyReached reached -> new Fact("full redundancy", reached.text());
             case Event.RedundancyMissed missed -> new Fact("no full redundancy", missed.text());
             case Event.PausesMeasured pauseMonitor ->

@@ -59,13 +59,13 @@ final class LatencySection {
             if (!gap.of().startsWith(of)) {
                 continue;
             }
-            boolean told = gap.undecided() == null;
+            boolean reported = gap.undecided() == null;
             Interval window = gap.window();
             table.row(
                     table.cell(0, gap.of(), "", ""),
                     table.cell(1, gap.kind(), Objects.requireNonNullElse(gap.undecided(), ""), ""),
                     table.cell(2, window == null ? "undecided" : Quantities.length(gap.leastNanos()), "", "figure"),
-                    table.cell(3, told ? Quantities.length(gap.mostNanos()) : "undecided", "", "figure"),
+                    table.cell(3, reported ? Quantities.length(gap.mostNanos()) : "undecided", "", "figure"),
                     table.cell(4, window == null ? "–" : began(window), "", "figure"),
                     table.cell(5, Quantities.grouped(gap.attempts()), "", "figure"));
         }
@@ -89,7 +89,7 @@ final class LatencySection {
                                         longest.endpoint(),
                                         longest.op(),
                                         longest.outcome())));
-        String doubt = findings.facts().latencyDoubt();
+        String doubt = findings.facts().latencyCaveat();
         if (doubt != null) {
             blocks.add(new PageBlock.Paragraph(
                     "Not valid as latencies: %s. Gaps without a leader are made of timers, not of writes to a disk, and stand."

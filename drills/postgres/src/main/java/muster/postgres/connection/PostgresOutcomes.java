@@ -77,14 +77,14 @@ public final class PostgresOutcomes {
         if (state == null || state.length() != 5) {
             return false;
         }
-        return SURELY_NOT.contains(state) || (ROLLED_BACK.contains(state.substring(0, 2)) && !saidByTheDriver(error));
+        return SURELY_NOT.contains(state) || (ROLLED_BACK.contains(state.substring(0, 2)) && !isDriverError(error));
     }
 
     /**
      * True for the driver's own errors, such as an unreadable answer. They use the server's codes, but do not tell whether the write was
      * committed.
      */
-    private static boolean saidByTheDriver(SQLException error) {
+    private static boolean isDriverError(SQLException error) {
         return error instanceof PSQLException own && own.getServerErrorMessage() == null;
     }
 

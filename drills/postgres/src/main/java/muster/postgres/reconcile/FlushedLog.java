@@ -14,7 +14,7 @@ import muster.postgres.wal.Lsn;
 final class FlushedLog {
 
     private static final int ROUNDS = 3;
-    private static final int LOOK_MILLIS = 25;
+    private static final int POLL_MILLIS = 25;
 
     private long awaited = -1;
 
@@ -30,7 +30,7 @@ final class FlushedLog {
                 if (flushed >= written || System.nanoTime() - begin > patienceMillis * 1_000_000) {
                     return flushed;
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(POLL_MILLIS);
             }
         }
     }

@@ -37,8 +37,8 @@ final class Preconditions {
     }
 
     private List<Precondition> check() {
-        ServerPair.Party loser = pair.here();
-        ServerPair.Party winner = pair.there();
+        ServerPair.ConnectedServer loser = pair.here();
+        ServerPair.ConnectedServer winner = pair.there();
         add("one cluster", true, "system identifier " + loser.state().systemIdentifier());
         add("one major version", true, "PostgreSQL " + loser.state().major());
         try (Connection ours = loser.connector().open()) {
@@ -77,33 +77,33 @@ final class Preconditions {
     }
 
     private void loserWal(Connection connection) throws SQLException {
-        ReconcileServerState standing = pair.here().state();
+        ReconcileServerState serverState = pair.here().state();
         String name = "the log reaches back to the last common checkpoint";
         try {
             LastCheckpoint checkpoint = LastCheckpoint.before(
-                    new SqlWalFiles(connection), standing.ancestry(), standing.segmentBytes(), pair.fork());
-            add(name, true, "%s: the checkpoint at %s".formatted(standing.name(), Lsn.format(checkpoint.lsn())));
+                    new SqlWalFiles(connection), serverState.ancestry(), serverState.segmentBytes(), pair.fork());
+            add(name, true, "%s: the checkpoint at %s".formatted(serverState.name(), Lsn.format(checkpoint.lsn())));
             winnerWal(checkpoint);
         } catch (MissingWalException e) {
-            add(name, false, "%s: %s".formatted(standing.name(), e.getMessage()));
+            add(name, false, "%s: %s".formatted(serverState.name(), e.getMessage()));
         }
     }
 
     /** Checks that the winner still has its WAL since the checkpoint, because the rewound server replays it. */
     private void winnerWal(LastCheckpoint checkpoint) throws SQLException {
-        ServerPair.Party winner = pair.there();
-        ReconcileServerState standing = winner.state();
+        ServerPair.ConnectedServer winner = pair.there();
+        ReconcileServerState serverState = winner.state();
         String name = "the winner has the log from there on";
         try (Connection connection = winner.connector().open()) {
-            long segment = checkpoint.redo() - checkpoint.redo() % standing.segmentBytes();
+            long segment = checkpoint.redo() - checkpoint.redo() % serverState.segmentBytes();
             Optional<byte[]> first = new SqlWalFiles(connection)
-                    .read(standing.ancestry().fileOf(segment, standing.segmentBytes()), 0, 1);
+                    .read(serverState.ancestry().fileOf(segment, serverState.segmentBytes()), 0, 1);
             add(
                     name,
                     first.isPresent(),
                     "%s: the file of %s is %s"
                             .formatted(
-                                    standing.name(),
+                                    serverState.name(),
                                     Lsn.format(checkpoint.redo()),
                                     first.isPresent() ? "there" : "gone"));
         }
@@ -153,7 +153,7 @@ final class Preconditions {
                 "%s has none; it is made, %s of %s are used".formatted(winner, used, most)));
     }
 
-    private static int timeline(ServerPair.Party party) {
+    private static int timeline(ServerPair.ConnectedServer party) {
         return party.state().ancestry().timeline();
     }
 

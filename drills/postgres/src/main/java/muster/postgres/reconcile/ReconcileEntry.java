@@ -12,7 +12,7 @@ public sealed interface ReconcileEntry {
      * An operator selected the winner.
      *
      * @param name the reconciliation's name
-     * @param incarnation identifies the servers: the instance of the site, and the group of servers there if it has several
+     * @param instanceId identifies the servers: the instance of the site, and the group of servers there if it has several
      * @param winner the server that remains unchanged
      * @param loser the server that returns to the fork and becomes a standby
      * @param at the time, by the clock of Muster's machine
@@ -22,7 +22,7 @@ public sealed interface ReconcileEntry {
     @JsonTypeName("begun")
     record Begun(
             String name,
-            String incarnation,
+            @JsonProperty("incarnation") String instanceId,
             String winner,
             String loser,
             Instant at,

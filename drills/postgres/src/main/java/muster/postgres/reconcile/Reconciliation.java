@@ -68,11 +68,11 @@ public final class Reconciliation {
      *
      * @param splitBrain the servers
      * @param root the folder of all reconciliations
-     * @param incarnation the instance of the site in which it takes place
+     * @param instanceId the instance of the site in which it takes place
      * @param findings the comparison of both servers, seen from the losing one
      * @throws UserException if the reconciliation cannot start
      */
-    public static StepJournal begin(SplitBrain splitBrain, Path root, String incarnation, SplitBrainReport findings) {
+    public static StepJournal begin(SplitBrain splitBrain, Path root, String instanceId, SplitBrainReport findings) {
         String winner = findings.sides().getLast().server();
         ServerPair pair = losingTo(splitBrain, winner);
         Instant now = Instant.now();
@@ -80,7 +80,7 @@ public final class Reconciliation {
                 root,
                 new ReconcileEntry.Begun(
                         NAME.format(now),
-                        incarnation,
+                        instanceId,
                         winner,
                         pair.here().name(),
                         now,

@@ -25,11 +25,11 @@ final class RowDecision {
             case Origin.Inserted _ -> Change.ONLY_HERE;
             // If the other server did not delete the row, it still has it under the old key: this server changed the
             // key.
-            case Origin.Stood stood
-            when missing.deletion(stood.base()).isPresent() -> Change.CHANGED_HERE_DELETED_THERE;
-            case Origin.Stood stood when missing.keeps(stood.base()) -> Change.ONLY_HERE;
+            case Origin.Existed existed
+            when missing.deletion(existed.base()).isPresent() -> Change.CHANGED_HERE_DELETED_THERE;
+            case Origin.Existed existed when missing.keeps(existed.base()) -> Change.ONLY_HERE;
             // The other server may have changed the key, too, or truncated the table.
-            case Origin.Stood _ -> Change.UNKNOWN;
+            case Origin.Existed _ -> Change.UNKNOWN;
             case Origin.Unknown _ -> Change.UNKNOWN;
             case null -> Change.UNKNOWN;
         };

@@ -55,7 +55,7 @@ final class RowReader {
     record Row(RowVersion version, @Nullable Origin origin, Tuple place) {
         /** Returns the position of the row's version at the fork, if there was one. */
         Tuple base() {
-            return origin instanceof Origin.Stood stood ? stood.base() : place;
+            return origin instanceof Origin.Existed existed ? existed.base() : place;
         }
     }
 

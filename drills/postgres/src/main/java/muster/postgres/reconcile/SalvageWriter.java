@@ -37,7 +37,7 @@ final class SalvageWriter {
     private final List<SalvageReport.SavedFile> files = new ArrayList<>();
     private long rows;
     private long conflicts;
-    private long rowsTold;
+    private long acknowledgedRows;
 
     SalvageWriter(SplitBrainSurvey survey, AcknowledgementLookup acknowledgements, List<Unsalvageable> earlier)
             throws InterruptedException {
@@ -72,7 +72,7 @@ final class SalvageWriter {
                 Lsn.format(loser.seenTo()),
                 rows,
                 conflicts,
-                rowsTold,
+                acknowledgedRows,
                 files,
                 lost);
         try (DurableFile manifest = new DurableFile(part.resolve(MANIFEST))) {
@@ -285,7 +285,7 @@ final class SalvageWriter {
                     : acknowledgements.of(table.title(), named(difference.here()));
             lines.row(text.of(difference, who.orElse("")));
             rows++;
-            rowsTold += who.isPresent() ? 1 : 0;
+            acknowledgedRows += who.isPresent() ? 1 : 0;
             Optional<String> reason = contested(difference);
             if (reason.isPresent()) {
                 conflicts++;

@@ -9,7 +9,7 @@ import muster.postgres.wal.Ancestry;
  * @param there the other server
  * @param fork the point at which they diverged
  */
-record ServerPair(Party here, Party there, Ancestry.Fork fork) {
+record ServerPair(ConnectedServer here, ConnectedServer there, Ancestry.Fork fork) {
 
     /**
      * One of the two servers.
@@ -17,7 +17,7 @@ record ServerPair(Party here, Party there, Ancestry.Fork fork) {
      * @param connector connects to it
      * @param state the state that it reported
      */
-    record Party(ServerConnector connector, ReconcileServerState state) {
+    record ConnectedServer(ServerConnector connector, ReconcileServerState state) {
         String name() {
             return state.name();
         }

@@ -31,8 +31,8 @@ import org.postgresql.core.TransactionState;
  */
 final class ServerSnapshot implements AutoCloseable {
 
-    private static final int LOOK_MILLIS = 25;
-    private static final int LOOKS = 5;
+    private static final int POLL_MILLIS = 25;
+    private static final int POLLS = 5;
 
     /** The number of open databases. A server can have more databases than connections, and clients need most of those. */
     private static final int MOST_SESSIONS = 4;
@@ -45,7 +45,7 @@ final class ServerSnapshot implements AutoCloseable {
             """.formatted(TEMPLATE);
 
     private final ServerConnector access;
-    private final ReconcileServerState standing;
+    private final ReconcileServerState serverState;
     private final Map<String, Session> sessions = new LinkedHashMap<>();
     private final Map<String, Long> oids = new TreeMap<>();
     private final Map<String, String> unread = new TreeMap<>();
@@ -56,10 +56,10 @@ final class ServerSnapshot implements AutoCloseable {
     private @Nullable Branch branch;
     private String unreadable = "";
 
-    private ServerSnapshot(ServerConnector access, ReconcileServerState standing, Ancestry.Fork fork) {
+    private ServerSnapshot(ServerConnector access, ReconcileServerState serverState, Ancestry.Fork fork) {
         this.access = access;
-        this.standing = standing;
-        this.log = new BranchReader(standing.ancestry(), standing.segmentBytes(), standing.major(), fork);
+        this.serverState = serverState;
+        this.log = new BranchReader(serverState.ancestry(), serverState.segmentBytes(), serverState.major(), fork);
     }
 
     private record Session(
@@ -70,9 +70,9 @@ final class ServerSnapshot implements AutoCloseable {
             WinnerConstraints constraints) {}
 
     /** Takes the snapshot. */
-    static ServerSnapshot take(ServerConnector access, ReconcileServerState standing, Ancestry.Fork fork)
+    static ServerSnapshot take(ServerConnector access, ReconcileServerState serverState, Ancestry.Fork fork)
             throws InterruptedException {
-        ServerSnapshot view = new ServerSnapshot(access, standing, fork);
+        ServerSnapshot view = new ServerSnapshot(access, serverState, fork);
         boolean taken = false;
         try {
             view.openAll();
@@ -90,11 +90,11 @@ final class ServerSnapshot implements AutoCloseable {
     }
 
     String name() {
-        return standing.name();
+        return serverState.name();
     }
 
     ReconcileServerState state() {
-        return standing;
+        return serverState;
     }
 
     /** Returns the databases that can be read. */
@@ -181,7 +181,7 @@ final class ServerSnapshot implements AutoCloseable {
     long seenTo() {
         Branch known = branch;
         if (known == null) {
-            return standing.end();
+            return serverState.end();
         }
         return known.committed()
                 .filter(xid -> !snapshots.stream().allMatch(snapshot -> snapshot.shows(xid)))
@@ -258,7 +258,7 @@ final class ServerSnapshot implements AutoCloseable {
             connection.setReadOnly(true);
             connection.setAutoCommit(false);
             // A server in recovery without a primary has no running transactions, and its definitions cannot change.
-            if (!standing.recovering()) {
+            if (!serverState.recovering()) {
                 TableLocks.take(connection);
                 snapshots.add(TransactionSnapshot.of(connection));
             }
@@ -280,10 +280,10 @@ final class ServerSnapshot implements AutoCloseable {
      */
     private void findWaiting() throws SQLException, InterruptedException {
         Branch known = branch;
-        if (known == null || standing.recovering()) {
+        if (known == null || serverState.recovering()) {
             return;
         }
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < POLLS; i++) {
             try (Connection connection = access.open()) {
                 TransactionSnapshot now = TransactionSnapshot.of(connection);
                 waiting = known.committed()
@@ -295,12 +295,12 @@ final class ServerSnapshot implements AutoCloseable {
             if (waiting.isEmpty()) {
                 return;
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
     private void readBranch() throws SQLException, InterruptedException {
-        int major = standing.major();
+        int major = serverState.major();
         if (major < BranchReader.OLDEST_MAJOR || major > BranchReader.NEWEST_MAJOR) {
             unreadable = "Muster reads the WAL of versions %d to %d, and this is %d"
                     .formatted(BranchReader.OLDEST_MAJOR, BranchReader.NEWEST_MAJOR, major);
@@ -309,7 +309,7 @@ final class ServerSnapshot implements AutoCloseable {
         try (Connection connection = access.open()) {
             branch = log.read(
                     new SqlWalFiles(connection),
-                    standing.recovering() ? replayed(connection) : flushed.end(connection));
+                    serverState.recovering() ? replayed(connection) : flushed.end(connection));
         } catch (MissingWalException e) {
             branch = null;
             unreadable = String.valueOf(e.getMessage());

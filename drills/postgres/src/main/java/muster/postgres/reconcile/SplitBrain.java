@@ -58,12 +58,12 @@ public final class SplitBrain {
         List<String> words = new ArrayList<>();
         for (Member server : servers) {
             try {
-                ReconcileServerState standing = ReconcileServerState.ask(connector(server));
+                ReconcileServerState serverState = ReconcileServerState.ask(connector(server));
                 words.add("%s is a %s on timeline %d"
                         .formatted(
                                 server.name(),
-                                standing.recovering() ? "standby" : "primary",
-                                standing.ancestry().timeline()));
+                                serverState.recovering() ? "standby" : "primary",
+                                serverState.ancestry().timeline()));
             } catch (SQLException e) {
                 words.add("%s does not answer: %s".formatted(server.name(), PostgresOutcomes.describe(e)));
             }
@@ -72,12 +72,12 @@ public final class SplitBrain {
     }
 
     Optional<ServerPair> find() {
-        List<ServerPair.Party> parties = new ArrayList<>();
+        List<ServerPair.ConnectedServer> parties = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (Member server : servers) {
-            ServerConnector door = connector(server);
+            ServerConnector connector = connector(server);
             try {
-                parties.add(new ServerPair.Party(door, askTwice(door)));
+                parties.add(new ServerPair.ConnectedServer(connector, askTwice(connector)));
             } catch (SQLException e) {
                 if (PostgresOutcomes.silent(e)) {
                     silent.add(server.name());
@@ -85,13 +85,13 @@ public final class SplitBrain {
                 }
                 String state = String.valueOf(e.getSQLState());
                 if (!state.startsWith("08") && !state.startsWith("57P")) {
-                    throw door.explain(e);
+                    throw connector.explain(e);
                 }
                 // The server is down, so it is no primary.
             }
         }
         requireOneCluster(parties);
-        List<ServerPair.Party> primaries =
+        List<ServerPair.ConnectedServer> primaries =
                 parties.stream().filter(party -> !party.state().recovering()).toList();
         if (primaries.size() < 2) {
             if (!silent.isEmpty()) {
@@ -115,24 +115,25 @@ public final class SplitBrain {
     }
 
     /** The first TLS connection of a process may take longer than a login may. A primary must not be missed because of that. */
-    private static ReconcileServerState askTwice(ServerConnector door) throws SQLException {
+    private static ReconcileServerState askTwice(ServerConnector connector) throws SQLException {
         try {
-            return ReconcileServerState.ask(door);
+            return ReconcileServerState.ask(connector);
         } catch (SQLException e) {
             if (UNCONNECTED.equals(e.getSQLState())) {
-                return ReconcileServerState.ask(door);
+                return ReconcileServerState.ask(connector);
             }
             throw e;
         }
     }
 
     /** Returns the only primary. */
-    ServerPair.Party primary() {
-        List<ServerPair.Party> primaries = new ArrayList<>();
+    ServerPair.ConnectedServer primary() {
+        List<ServerPair.ConnectedServer> primaries = new ArrayList<>();
         for (Member server : servers) {
             try {
-                ServerConnector door = connector(server);
-                ServerPair.Party party = new ServerPair.Party(door, ReconcileServerState.ask(door));
+                ServerConnector connector = connector(server);
+                ServerPair.ConnectedServer party =
+                        new ServerPair.ConnectedServer(connector, ReconcileServerState.ask(connector));
                 if (!party.state().recovering()) {
                     primaries.add(party);
                 }
@@ -148,12 +149,12 @@ public final class SplitBrain {
         return primaries.getFirst();
     }
 
-    ServerPair.Party party(Member server) {
-        ServerConnector door = connector(server);
+    ServerPair.ConnectedServer party(Member server) {
+        ServerConnector connector = connector(server);
         try {
-            return new ServerPair.Party(door, ReconcileServerState.ask(door));
+            return new ServerPair.ConnectedServer(connector, ReconcileServerState.ask(connector));
         } catch (SQLException e) {
-            throw door.explain(e);
+            throw connector.explain(e);
         }
     }
 
@@ -169,7 +170,7 @@ public final class SplitBrain {
         return new ServerConnector(server, connections);
     }
 
-    static ServerPair pair(ServerPair.Party here, ServerPair.Party there) {
+    static ServerPair pair(ServerPair.ConnectedServer here, ServerPair.ConnectedServer there) {
         Ancestry.Fork fork = here.state()
                 .ancestry()
                 .forkFrom(there.state().ancestry())
@@ -184,8 +185,8 @@ public final class SplitBrain {
         return new ServerPair(here, there, fork);
     }
 
-    private static void requireOneCluster(List<ServerPair.Party> parties) {
-        for (ServerPair.Party party : parties) {
+    private static void requireOneCluster(List<ServerPair.ConnectedServer> parties) {
+        for (ServerPair.ConnectedServer party : parties) {
             ReconcileServerState first = parties.getFirst().state();
             ReconcileServerState other = party.state();
             if (!first.systemIdentifier().equals(other.systemIdentifier())) {
@@ -211,7 +212,7 @@ public final class SplitBrain {
                         "bring both to one major version");
             }
         }
-        for (ServerPair.Party party : parties) {
+        for (ServerPair.ConnectedServer party : parties) {
             if (!party.state().superuser()) {
                 throw new UserException(
                         ErrorMessage.of(
@@ -223,7 +224,7 @@ public final class SplitBrain {
         }
     }
 
-    private static String names(List<ServerPair.Party> parties) {
-        return parties.stream().map(ServerPair.Party::name).collect(Collectors.joining(", "));
+    private static String names(List<ServerPair.ConnectedServer> parties) {
+        return parties.stream().map(ServerPair.ConnectedServer::name).collect(Collectors.joining(", "));
     }
 }

@@ -254,12 +254,12 @@ final class SplitBrainSurvey implements AutoCloseable {
     }
 
     private SplitBrainReport.Side side(ServerSnapshot view, Inventory.Result inventory) {
-        ReconcileServerState standing = view.state();
+        ReconcileServerState serverState = view.state();
         Branch branch = view.branch();
-        long end = branch == null ? standing.end() : branch.end();
+        long end = branch == null ? serverState.end() : branch.end();
         return new SplitBrainReport.Side(
                 view.name(),
-                standing.ancestry().timeline(),
+                serverState.ancestry().timeline(),
                 Lsn.format(end),
                 Math.max(0, end - pair.fork().lsn()),
                 branch == null ? -1 : branch.transactions(),

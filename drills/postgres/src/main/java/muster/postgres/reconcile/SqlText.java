@@ -46,7 +46,7 @@ final class SqlText {
                         table.quoted(),
                         String.join(", ", assignments(here, there)),
                         isKey(difference.key()),
-                        asItStood(there));
+                        unchangedCondition(there));
     }
 
     /**
@@ -59,7 +59,7 @@ final class SqlText {
         }
         RowVersion here = difference.here();
         String row = "EXISTS (SELECT FROM ONLY %s WHERE %s%s)"
-                .formatted(table.quoted(), hasKeyText(difference.key()), here == null ? "" : asItStood(here));
+                .formatted(table.quoted(), hasKeyText(difference.key()), here == null ? "" : unchangedCondition(here));
         return (CHECK + "%s WHERE %s%s;")
                 .formatted(
                         literal("%s (%s)".formatted(table.title(), String.join(", ", difference.key()))),
@@ -88,7 +88,9 @@ final class SqlText {
     private String delete(Difference difference) {
         return "DELETE FROM %s WHERE %s%s;"
                 .formatted(
-                        table.quoted(), isKey(difference.key()), asItStood(Objects.requireNonNull(difference.there())));
+                        table.quoted(),
+                        isKey(difference.key()),
+                        unchangedCondition(Objects.requireNonNull(difference.there())));
     }
 
     private String insert(RowVersion here) {
@@ -140,7 +142,7 @@ final class SqlText {
      * Returns the conditions that the winner's row is unchanged. They compare the text from the type's output function, because every type
      * has one, but not every type has an equality operator.
      */
-    private String asItStood(RowVersion there) {
+    private String unchangedCondition(RowVersion there) {
         StringBuilder conditions = new StringBuilder();
         for (int i = 0; i < table.columns().size(); i++) {
             ComparedTable.Column column = table.columns().get(i);

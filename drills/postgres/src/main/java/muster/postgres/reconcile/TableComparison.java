@@ -103,15 +103,17 @@ final class TableComparison {
             Row own = entry.getValue();
             Row other = theirs.remove(entry.getKey());
             if (other == null) {
-                tell(entry.getKey(), RowDecision.oneSided(own, theirRows), own.version(), null, false, null);
+                reportDifference(
+                        entry.getKey(), RowDecision.oneSided(own, theirRows), own.version(), null, false, null);
             } else if (!own.version().values().equals(other.version().values())) {
                 boolean twice = own.origin() instanceof Origin.Inserted && other.origin() instanceof Origin.Inserted;
-                tell(entry.getKey(), RowDecision.twoSided(own, other), own.version(), other.version(), twice, null);
+                reportDifference(
+                        entry.getKey(), RowDecision.twoSided(own, other), own.version(), other.version(), twice, null);
             }
         }
         for (Map.Entry<List<String>, Row> entry : theirs.entrySet()) {
             Row other = entry.getValue();
-            tell(
+            reportDifference(
                     entry.getKey(),
                     RowDecision.oneSided(other, ourRows).mirrored(),
                     null,
@@ -121,7 +123,7 @@ final class TableComparison {
         }
     }
 
-    private void tell(
+    private void reportDifference(
             List<String> key,
             Change change,
             @Nullable RowVersion own,

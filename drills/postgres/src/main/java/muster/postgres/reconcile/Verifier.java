@@ -18,17 +18,18 @@ final class Verifier {
     private static final int REPLAY_ROUNDS = 400;
     private static final int REPLAY_MILLIS = 25;
 
-    private final ServerPair.Party standby;
-    private final ServerPair.Party winner;
+    private final ServerPair.ConnectedServer standby;
+    private final ServerPair.ConnectedServer winner;
     private final List<Proof> proofs = new ArrayList<>();
     private final FlushedLog log = new FlushedLog();
 
-    private Verifier(ServerPair.Party standby, ServerPair.Party winner) {
+    private Verifier(ServerPair.ConnectedServer standby, ServerPair.ConnectedServer winner) {
         this.standby = standby;
         this.winner = winner;
     }
 
-    static Verification verify(ServerPair.Party standby, ServerPair.Party winner) throws InterruptedException {
+    static Verification verify(ServerPair.ConnectedServer standby, ServerPair.ConnectedServer winner)
+            throws InterruptedException {
         return new Verifier(standby, winner).verify();
     }
 

@@ -63,10 +63,10 @@ final class ReplayQuery {
                     null);
         }
         boolean mustProgress = received > replayed && !replay.paused() && replay.delaySeconds() == 0;
-        return mustProgress && stands(statement, replayed) ? replay.stalled(stall(statement)) : replay;
+        return mustProgress && isStalled(statement, replayed) ? replay.stalled(stall(statement)) : replay;
     }
 
-    private static boolean stands(Statement statement, long replayed) throws SQLException {
+    private static boolean isStalled(Statement statement, long replayed) throws SQLException {
         long until = System.nanoTime() + WATCHED.toNanos();
         while (System.nanoTime() < until) {
             LockSupport.parkNanos(PERIOD.toNanos());

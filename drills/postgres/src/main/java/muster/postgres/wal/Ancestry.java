@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param timeline the current timeline
  * @param turns the ends of the earlier timelines, oldest first
  */
-public record Ancestry(int timeline, List<Turn> turns) {
+public record Ancestry(int timeline, List<TimelineSwitch> turns) {
 
     public Ancestry {
         turns = List.copyOf(turns);
@@ -22,7 +22,7 @@ public record Ancestry(int timeline, List<Turn> turns) {
      * @param timeline the earlier timeline
      * @param end the first LSN on it that does not belong to this server's history
      */
-    public record Turn(int timeline, long end) {}
+    public record TimelineSwitch(int timeline, long end) {}
 
     /**
      * The point at which the histories of two servers diverge.
@@ -48,7 +48,7 @@ public record Ancestry(int timeline, List<Turn> turns) {
      * @throws IllegalArgumentException if a line is invalid
      */
     public static Ancestry parse(int timeline, String history) {
-        List<Turn> turns = new ArrayList<>();
+        List<TimelineSwitch> turns = new ArrayList<>();
         for (String line : history.split("\n", -1)) {
             String text = line.strip();
             if (text.isEmpty() || text.startsWith("#")) {
@@ -58,14 +58,14 @@ public record Ancestry(int timeline, List<Turn> turns) {
             if (words.length < 2) {
                 throw new IllegalArgumentException("no line of a timeline's history: " + text);
             }
-            turns.add(new Turn(Integer.parseInt(words[0]), Lsn.parse(words[1])));
+            turns.add(new TimelineSwitch(Integer.parseInt(words[0]), Lsn.parse(words[1])));
         }
         return new Ancestry(timeline, turns);
     }
 
     /** Returns the timeline to which an LSN belongs. */
     public int at(long lsn) {
-        for (Turn turn : turns) {
+        for (TimelineSwitch turn : turns) {
             if (Long.compareUnsigned(lsn, turn.end()) < 0) {
                 return turn.timeline();
             }
@@ -112,7 +112,7 @@ public record Ancestry(int timeline, List<Turn> turns) {
     private List<Stretch> stretches() {
         List<Stretch> stretches = new ArrayList<>();
         long begin = 0;
-        for (Turn turn : turns) {
+        for (TimelineSwitch turn : turns) {
             stretches.add(new Stretch(turn.timeline(), begin, turn.end()));
             begin = turn.end();
         }

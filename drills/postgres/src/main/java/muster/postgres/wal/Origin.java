@@ -11,7 +11,7 @@ public sealed interface Origin {
      *
      * @param base the position of the row's version at the fork
      */
-    record Stood(Tuple base) implements Origin {}
+    record Existed(Tuple base) implements Origin {}
 
     /** The origin is unknown, because the table was rewritten after the fork and row positions changed. */
     record Unknown() implements Origin {}

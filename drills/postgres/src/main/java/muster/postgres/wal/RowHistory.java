@@ -74,7 +74,7 @@ final class RowHistory implements AutoCloseable {
             return new Origin.Unknown();
         }
         long base = versions.get(version, 0);
-        return base == NO_BASE ? new Origin.Inserted() : new Origin.Stood(unpack(base));
+        return base == NO_BASE ? new Origin.Inserted() : new Origin.Existed(unpack(base));
     }
 
     /** Returns the last transaction that updated a row version of the fork; 0 if there is none. */

@@ -42,7 +42,7 @@ final class TestReply {
     }
 
     TestReply on(int timeline, long fork) {
-        ancestry = new Ancestry(timeline, List.of(new Ancestry.Turn(timeline - 1, fork)));
+        ancestry = new Ancestry(timeline, List.of(new Ancestry.TimelineSwitch(timeline - 1, fork)));
         if (stream != null) {
             stream = new ReplayState.Stream(stream.sender(), timeline);
         }

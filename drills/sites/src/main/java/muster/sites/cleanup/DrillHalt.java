@@ -118,7 +118,7 @@ public final class DrillHalt {
         try {
             target.site().prepare(target.node());
             Shell.Result result = new NodeGuard(target.site(), target.node()).halt(why);
-            return result.ok() ? Optional.empty() : Optional.of(result.complaint());
+            return result.ok() ? Optional.empty() : Optional.of(result.errorText());
         } catch (ClusterException | UserException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

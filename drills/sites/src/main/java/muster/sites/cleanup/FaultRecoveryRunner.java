@@ -102,7 +102,7 @@ public final class FaultRecoveryRunner {
             return "";
         }
         try (Site site = there.get()) {
-            if (!site.instanceId().equals(intent.incarnation())) {
+            if (!site.instanceId().equals(intent.instanceId())) {
                 return other(intent, recovery, what);
             }
             LedgerRecovery.Outcome outcome = recovery.replay(site, intent);

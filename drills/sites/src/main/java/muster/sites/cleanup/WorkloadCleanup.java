@@ -65,7 +65,7 @@ public final class WorkloadCleanup {
             return "closed: %s; its lab no longer exists".formatted(describe(note));
         }
         try (OpenCluster cluster = there.get()) {
-            if (!cluster.site().instanceId().equals(note.incarnation())) {
+            if (!cluster.site().instanceId().equals(note.instanceId())) {
                 throw new UserException(
                         ErrorMessage.of("another-cluster", "site %s now points to a different cluster", note.site()),
                         Suggestion.of(
@@ -90,7 +90,7 @@ public final class WorkloadCleanup {
         }
         Optional<Lab> lab = context.lab();
         boolean same = lab.isPresent()
-                && new LabSite(lab.get(), note.store()).instanceId().equals(note.incarnation());
+                && new LabSite(lab.get(), note.store()).instanceId().equals(note.instanceId());
         return same ? Optional.of(context.cluster(note.store())) : Optional.empty();
     }
 
@@ -99,7 +99,7 @@ public final class WorkloadCleanup {
             return Optional.empty();
         }
         OpenCluster cluster = added(note);
-        if (cluster.site().instanceId().equals(note.incarnation())) {
+        if (cluster.site().instanceId().equals(note.instanceId())) {
             return Optional.of(cluster);
         }
         cluster.close();

@@ -91,7 +91,7 @@ public final class SiteCheckup {
         }
         try (ApiServer api = ApiServer.of(cluster.kubeconfig(), facts.server())) {
             for (List<Permission> each : List.of(
-                    Permission.LOOK, Permission.DRILL, Permission.ENTER, Permission.PODS, Permission.SWITCHOVER)) {
+                    Permission.READ_ONLY, Permission.DRILL, Permission.ENTER, Permission.PODS, Permission.SWITCHOVER)) {
                 each.forEach(
                         one -> granted.put(one, api.may(one.verb(), one.group(), one.resource(), one.namespace())));
             }

@@ -132,10 +132,10 @@ public final class IncidentInjector {
             try (Writer input = nft.outputWriter()) {
                 input.write(rules);
             }
-            String complaint = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String errorText = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (nft.waitFor() != 0) {
                 throw new ClusterException(
-                        ErrorMessage.of("packet-filter-failed", "%s: nft failed: %s", member, complaint));
+                        ErrorMessage.of("packet-filter-failed", "%s: nft failed: %s", member, errorText));
             }
         } catch (IOException e) {
             throw new ClusterException(

@@ -61,7 +61,7 @@ public record HostServerScript(Site site, ShellCommand command) {
         Shell.Result result = run(server, verb, words);
         if (result.exit() == REFUSED) {
             throw new UserException(
-                    ErrorMessage.of("script-failed", "%s", result.complaint()),
+                    ErrorMessage.of("script-failed", "%s", result.errorText()),
                     Suggestion.of("correct that on %s, then: %s", server.node(), command));
         }
         if (!result.ok()) {

@@ -81,7 +81,7 @@ public final class PostgresFaultHosts implements HostPreparation {
             Shell.Result suits = script(hosts).run(each.getKey(), "suits", List.of(port(each.getValue())));
             if (!suits.ok()) {
                 throw new UserException(
-                        ErrorMessage.of("fault-not-possible", "%s", suits.complaint()),
+                        ErrorMessage.of("fault-not-possible", "%s", suits.errorText()),
                         Suggestion.of("muster observe --store postgres --site %s, which injects no fault", site));
             }
             String text = suits.out().strip();

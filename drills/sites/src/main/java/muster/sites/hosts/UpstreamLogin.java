@@ -160,7 +160,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             if (result.ok()) {
                 return Optional.empty();
             }
-            String text = result.complaint();
+            String text = result.errorText();
             String role = login.get("user");
             if (!text.contains("pg_hba.conf")) {
                 return Optional.of(new UserException(

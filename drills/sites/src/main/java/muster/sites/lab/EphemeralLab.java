@@ -48,7 +48,8 @@ public final class EphemeralLab implements AutoCloseable {
 
     private void end() {
         try (usage) {
-            if (!keep && context.lab().map(Lab::facts).filter(LabFacts::passing).isPresent()) {
+            if (!keep
+                    && context.lab().map(Lab::facts).filter(LabFacts::ephemeral).isPresent()) {
                 endUnlessUsed();
             }
         } catch (InterruptedException e) {

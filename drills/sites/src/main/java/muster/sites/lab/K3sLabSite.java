@@ -37,12 +37,12 @@ public final class K3sLabSite {
      * @throws UserException if another lab is up, another cluster has the site's name, or the servers do not start
      * @throws InterruptedException if this thread is interrupted; {@link #down} removes what has started
      */
-    public K3sLab.Raised up(K3sLabSpec spec, Consumer<String> progress) throws InterruptedException {
+    public K3sLab.Started up(K3sLabSpec spec, Consumer<String> progress) throws InterruptedException {
         context.lab().ifPresent(K3sLabSite::refuseSecondLab);
         requireName();
-        K3sLab.Raised raised = K3sLab.up(context.state().k3sLab(), spec, progress);
-        register(raised.lab());
-        return raised;
+        K3sLab.Started started = K3sLab.up(context.state().k3sLab(), spec, progress);
+        register(started.lab());
+        return started;
     }
 
     /** @throws UserException if the running lab is a K3s cluster */

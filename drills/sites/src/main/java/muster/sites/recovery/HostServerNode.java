@@ -192,7 +192,7 @@ final class HostServerNode implements LosingNode {
         words.addAll(superuser(server).variables());
         Shell.Result result = script.run(server, "rewind-to", words);
         if (!result.ok() && result.exit() != REFUSED) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.complaint()));
+            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
         return new Attempt(result.ok(), result.describe());
     }

@@ -145,7 +145,7 @@ public final class KeptCopies {
         Shell.Result result =
                 servers.site().shell(member.node()).run(servers.commands().of(verb, member, words), LIMIT);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.complaint()));
+            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
         return result.out();
     }

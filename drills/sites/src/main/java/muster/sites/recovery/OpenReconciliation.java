@@ -68,14 +68,14 @@ public final class OpenReconciliation {
 
     /** Returns the command that continues a reconciliation; empty if its servers no longer exist. */
     public static Optional<ShellCommand> command(SiteContext context, StepJournal journal) {
-        String incarnation = journal.begun().incarnation();
-        if (sameLab(context, incarnation)) {
+        String instanceId = journal.begun().instanceId();
+        if (sameLab(context, instanceId)) {
             return Optional.of(ReconciledServers.COMMAND);
         }
-        return SshServers.parse(incarnation)
+        return SshServers.parse(instanceId)
                 .map(SshServers::command)
                 .or(() -> context.registry().all().stream()
-                        .flatMap(entry -> command(entry, incarnation).stream())
+                        .flatMap(entry -> command(entry, instanceId).stream())
                         .findFirst());
     }
 
@@ -96,12 +96,12 @@ public final class OpenReconciliation {
                 : Optional.empty();
     }
 
-    private static boolean sameLab(SiteContext context, String incarnation) {
+    private static boolean sameLab(SiteContext context, String instanceId) {
         if (context.lab().isEmpty()) {
             return false;
         }
         try (Site site = context.labSite()) {
-            return site.instanceId().equals(incarnation);
+            return site.instanceId().equals(instanceId);
         }
     }
 }

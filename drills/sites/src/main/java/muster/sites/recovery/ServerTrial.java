@@ -30,7 +30,7 @@ final class ServerTrial implements TrialServer {
     public Optional<String> begin() throws InterruptedException {
         Shell.Result result = verbs.run("trial-begin", List.of());
         if (result.exit() == IMPOSSIBLE) {
-            return Optional.of(result.complaint());
+            return Optional.of(result.errorText());
         }
         require(result);
         return Optional.empty();
@@ -54,7 +54,7 @@ final class ServerTrial implements TrialServer {
 
     private static void require(Shell.Result result) {
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.complaint()));
+            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
     }
 }

@@ -34,7 +34,7 @@ public interface StatusSource extends AutoCloseable {
      * @param deadline how long a member may take for each response
      * @throws InterruptedException if this thread is interrupted
      */
-    StatusDocument look(Duration deadline) throws InterruptedException;
+    StatusDocument read(Duration deadline) throws InterruptedException;
 
     @Override
     void close();
@@ -107,7 +107,7 @@ public interface StatusSource extends AutoCloseable {
         HostStatusCollector collector = new HostStatusCollector(context, entry);
         return new StatusSource() {
             @Override
-            public StatusDocument look(Duration deadline) throws InterruptedException {
+            public StatusDocument read(Duration deadline) throws InterruptedException {
                 return StatusDocument.of(collector.inspect(deadline));
             }
 
@@ -128,7 +128,7 @@ public interface StatusSource extends AutoCloseable {
         PodStatusCollector pods = new PodStatusCollector(context, place, credentialsFor);
         return new StatusSource() {
             @Override
-            public StatusDocument look(Duration deadline) throws InterruptedException {
+            public StatusDocument read(Duration deadline) throws InterruptedException {
                 SiteStatusCollector.Seen seen = collector.seen(deadline);
                 return pods.report(seen.snapshot(), SiteDiagnosis.of(seen.snapshot(), seen.etcd(), seen.listed()));
             }
@@ -145,7 +145,7 @@ public interface StatusSource extends AutoCloseable {
     record OfStores(String site, StoreStatusCollector stores) implements StatusSource {
 
         @Override
-        public StatusDocument look(Duration deadline) throws InterruptedException {
+        public StatusDocument read(Duration deadline) throws InterruptedException {
             return StatusDocument.of(site, stores.inspect(deadline));
         }
 

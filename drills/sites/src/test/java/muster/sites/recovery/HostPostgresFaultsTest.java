@@ -105,7 +105,7 @@ final class HostPostgresFaultsTest {
                         : HostPostgresSite.DrillSettings.NONE);
     }
 
-    private static final class Silent implements Procedure.Witness {
+    private static final class Silent implements Procedure.ProgressListener {
         @Override
         public void begins(String word, String text) {}
 
@@ -164,7 +164,7 @@ final class HostPostgresFaultsTest {
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(hosts.getFirst().sql("SELECT count(*) FROM t WHERE id > 2000"))
                         .isEqualTo("1"));
-        RetainedData remains = site.remains(primary).orElseThrow();
+        RetainedData remains = site.retainedData(primary).orElseThrow();
         String kept = done(primary, remains.kept().apply("20000101T000000Z"));
         done(primary, remains.serve().apply(kept));
         assertThat(hosts.getFirst()

@@ -81,7 +81,7 @@ public final class AlertReplay {
         return new Interval(fault.fromNanos(), Math.max(fault.fromNanos(), recovery));
     }
 
-    private record Firing(String alert, Replay.Way way, Duration afterFault) {}
+    private record Firing(String alert, Replay.Variant way, Duration afterFault) {}
 
     /**
      * Evaluates all alerting rules, in their order.
@@ -90,11 +90,11 @@ public final class AlertReplay {
      * @throws InterruptedException if this thread is interrupted
      */
     public List<AlertFinding> findings() throws IOException, InterruptedException {
-        List<Replay.Way> ways = new ArrayList<>();
+        List<Replay.Variant> ways = new ArrayList<>();
         for (int phase = 0; phase < PHASES; phase++) {
             Duration offset = intervals.scrape().multipliedBy(phase).dividedBy(PHASES);
-            ways.add(new Replay.Way(offset, false));
-            ways.add(new Replay.Way(offset, true));
+            ways.add(new Replay.Variant(offset, false));
+            ways.add(new Replay.Variant(offset, true));
         }
         List<String> selectors = rules.expressions().stream()
                 .flatMap(rule -> Selectors.of(rule).stream())
@@ -110,7 +110,7 @@ public final class AlertReplay {
             if (asked.startsWith("selector ")) {
                 found.add(selectors.get(Integer.parseInt(asked.substring("selector ".length()))));
             } else if (asked.startsWith("way ")) {
-                Replay.Way way = ways.get(Integer.parseInt(asked.substring("way ".length())));
+                Replay.Variant way = ways.get(Integer.parseInt(asked.substring("way ".length())));
                 Duration at =
                         Duration.ofMillis(Math.round(Double.parseDouble(Objects.requireNonNull(answer.get(""))) * 1e3));
                 firings.add(new Firing(
@@ -160,14 +160,14 @@ public final class AlertReplay {
                 .toList();
     }
 
-    private ObjectNode tests(List<Replay.Way> ways, List<String> selectors) {
+    private ObjectNode tests(List<Replay.Variant> ways, List<String> selectors) {
         ObjectNode file = YAML.createObjectNode();
         file.putArray("rule_files").add("rules.yaml");
         file.put("evaluation_interval", intervals.evaluation().toMillis() + "ms");
         ArrayNode tests = file.putArray("tests");
         Predicate<String> wanted = wanted(selectors);
         for (int i = 0; i < ways.size(); i++) {
-            Replay.Way way = ways.get(i);
+            Replay.Variant way = ways.get(i);
             ObjectNode test = tests.addObject();
             test.put("interval", intervals.scrape().toMillis() + "ms");
             ArrayNode series = test.putArray("input_series");

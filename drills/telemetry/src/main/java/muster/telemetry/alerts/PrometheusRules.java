@@ -46,16 +46,16 @@ public record PrometheusRules(RuleSet rules, Intervals intervals) {
         return new PrometheusRules(RuleSet.of(groups), intervals(server));
     }
 
-    private static ObjectNode rule(JsonNode told) {
+    private static ObjectNode rule(JsonNode reported) {
         ObjectNode rule = JSON.createObjectNode();
-        boolean alert = told.path("type").asText().equals("alerting");
-        rule.put(alert ? "alert" : "record", told.path("name").asText());
-        rule.put("expr", told.path("query").asText());
+        boolean alert = reported.path("type").asText().equals("alerting");
+        rule.put(alert ? "alert" : "record", reported.path("name").asText());
+        rule.put("expr", reported.path("query").asText());
         if (alert) {
-            rule.put("for", Math.round(told.path("duration").asDouble()) + "s");
+            rule.put("for", Math.round(reported.path("duration").asDouble()) + "s");
         }
-        if (!told.path("labels").isEmpty()) {
-            rule.set("labels", told.path("labels"));
+        if (!reported.path("labels").isEmpty()) {
+            rule.set("labels", reported.path("labels"));
         }
         return rule;
     }

@@ -51,20 +51,20 @@ final class Replay {
      * @param offset the time of the first scrape within the run; shorter than the scrape interval
      * @param lasting true to simulate a fault that does not end
      */
-    record Way(Duration offset, boolean lasting) {}
+    record Variant(Duration offset, boolean lasting) {}
 
     /** Returns the length of the replay. */
-    Duration length(Way way) {
+    Duration length(Variant way) {
         return AROUND.multipliedBy(2).plusNanos(way.lasting() ? fault.toNanos() : endNanos);
     }
 
     /** Returns the time from the start of the replay to the start of the fault. */
-    Duration faultBegins(Way way) {
+    Duration faultBegins(Variant way) {
         return AROUND.minus(way.offset()).plusNanos(fault.fromNanos());
     }
 
     /** Returns the values of each requested series, one for each scrape. A value is {@code stale} if the server did not answer. */
-    Map<String, String> series(Way way, Predicate<String> wanted) {
+    Map<String, String> series(Variant way, Predicate<String> wanted) {
         Map<String, String> all = new TreeMap<>();
         for (String name : samples.series()) {
             if (wanted.test(name)) {
@@ -74,7 +74,7 @@ final class Replay {
         return all;
     }
 
-    private String values(String name, Way way) {
+    private String values(String name, Variant way) {
         boolean counter = COUNTER.matcher(name).matches();
         long last = way.lasting() ? fault.toNanos() - 1 : endNanos;
         double before = counter ? rate(name, 0, fault.fromNanos()) : 0;

@@ -156,7 +156,7 @@ public final class LiveMetrics implements Consumer<JournalEntry> {
     }
 
     private static String role(LiveStats liveStats, Member member) {
-        StatusSample sample = liveStats.sighting(member.name());
+        StatusSample sample = liveStats.latestSample(member.name());
         StatusSample.MemberState answer = sample == null ? null : sample.state();
         return answer == null ? MetricNames.UNREACHABLE : MetricNames.role(answer.role());
     }

@@ -50,12 +50,13 @@ public final class RunTimeline {
 
     private void journal() {
         EventNode last = null;
-        for (JournalEvent told : JournalEvent.of(evidence)) {
-            EventNode event = new EventNode(Source.JOURNAL, told.source(), told.text(), told.at(), null);
-            if (told.text().equals("promote begins")) {
+        for (JournalEvent journalEvent : JournalEvent.of(evidence)) {
+            EventNode event =
+                    new EventNode(Source.JOURNAL, journalEvent.source(), journalEvent.text(), journalEvent.at(), null);
+            if (journalEvent.text().equals("promote begins")) {
                 promoted(event);
             }
-            if (told.own()) {
+            if (journalEvent.own()) {
                 event.after(last);
                 last = event;
             }

@@ -83,7 +83,7 @@ public final class ServerLogs {
             Interval offset = clockOffset(shell);
             Shell.Result result = shell.run(log, LOG_DEADLINE);
             if (!result.ok()) {
-                return new ServerLog(member, offset, List.of(), brief(result.complaint()));
+                return new ServerLog(member, offset, List.of(), brief(result.errorText()));
             }
             Instant from = since.minus(MARGIN).plusNanos(offset == null ? 0 : offset.fromNanos());
             return new ServerLog(member, offset, LogSelection.of(result.out().lines(), from), null);

@@ -58,7 +58,7 @@ public record TraceCollector(URI address) {
         try {
             CompletableFuture<HttpResponse<byte[]>> answer =
                     client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LONGEST_ANSWER));
-            return complaint(answer.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+            return errorText(answer.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             return Optional.of("no answer within %d s".formatted(LIMIT.toSeconds()));
         } catch (ExecutionException e) {
@@ -68,7 +68,7 @@ public record TraceCollector(URI address) {
         }
     }
 
-    private static Optional<String> complaint(HttpResponse<byte[]> answer) {
+    private static Optional<String> errorText(HttpResponse<byte[]> answer) {
         if (answer.statusCode() / 100 != 2) {
             return Optional.of("answered with HTTP status %d".formatted(answer.statusCode()));
         }

@@ -76,7 +76,7 @@ public record Staleness(long reads, long stale, long p99Nanos, long mostNanos) {
             if (ops.kind(index) != kind || !ops.acknowledged(index)) {
                 continue;
             }
-            int after = firstAfter(writes, values.stoodNanos(index));
+            int after = firstAfter(writes, values.visibleSinceNanos(index));
             int write = after == writes.size() ? -1 : earliest[after];
             boolean stale = write >= 0 && writes.returnNanos(write) < ops.sentNanos(index);
             newer[next] = stale ? writes.id(write) : -1;

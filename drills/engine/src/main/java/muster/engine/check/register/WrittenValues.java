@@ -77,7 +77,7 @@ public final class WrittenValues {
     }
 
     /** Returns the time since which the register certainly had the value of an acknowledged call, or a newer one; the minimum for null. */
-    public long stoodNanos(int index) {
+    public long visibleSinceNanos(int index) {
         return calls.valueNumber(index) == 0 ? Long.MIN_VALUE : calls.returnNanos(proof(index));
     }
 
@@ -90,6 +90,6 @@ public final class WrittenValues {
     /** True if the value of one acknowledged call is certainly older than that of another. */
     public boolean older(int index, int than) {
         int write = write(than);
-        return write != NONE && stoodNanos(index) < calls.sentNanos(write);
+        return write != NONE && visibleSinceNanos(index) < calls.sentNanos(write);
     }
 }
