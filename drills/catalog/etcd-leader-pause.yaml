@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
-title: The etcd leader stands still
-believes: Slow is not dead, and costs the same; a leader that stands still is replaced by one election, and steps down when it wakes.
+title: The etcd leader is suspended
+believes: A suspended leader costs as much as a dead one. One election replaces it, and it steps down when it resumes.
 teaches: [gray-failure, leader-election, lease]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=drill.schema.json
-title: The etcd leader is stopped in order
+title: The etcd leader shuts down cleanly
 believes: A leader that is asked to stop hands over first, so a planned restart costs almost no time without writes.
 teaches: [leadership-transfer, maintenance, leader-election]
 store: etcd

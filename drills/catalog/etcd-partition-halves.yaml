@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=drill.schema.json
-title: The etcd cluster falls into two parts
+title: A network partition splits the etcd cluster
 believes: The part with the majority elects and goes on, the part with the old leader commits nothing, and both become one again.
 teaches: [network-partition, quorum, split-brain]
 store: etcd

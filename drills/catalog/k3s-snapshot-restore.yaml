@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A K3s cluster goes back to a snapshot of etcd
-believes: A restore brings back what stood in the snapshot, all of it, and throws away every write that was acknowledged after it.
+believes: A restore brings back all data of the snapshot, and discards every write that was acknowledged after it.
 teaches: [snapshot, disaster-recovery, quorum, recovery]
 store: etcd
 workload: {clients: 9, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}

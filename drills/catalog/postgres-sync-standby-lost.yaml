@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The synchronous standby is lost, and commits wait
-believes: With synchronous replication a lost standby stops the commits; letting one go makes it a promise of the primary alone, and says so in a warning.
+believes: With synchronous replication a lost standby stops the commits; a cancelled wait commits on the primary alone, with a warning.
 teaches: [synchronous-replication, durability, availability]
 store: postgres
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}

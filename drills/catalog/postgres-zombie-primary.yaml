@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An old PostgreSQL primary resumes after failover
-believes: A primary that is only slow takes writes again when it wakes, late and to no avail; PostgreSQL itself does not keep it from it.
+believes: A suspended primary accepts writes again when it resumes after a failover; PostgreSQL itself does not fence it.
 teaches: [gray-failure, fencing, split-brain]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -172,7 +172,7 @@ END
     sync -f "$data.new"
     mv "$data.new" "$data"
     upstream "$name"
-    echo "$name: new data were made: nobody else has any"
+    echo "$name: initialized a new data directory: no other server has data"
 }
 
 # come: runs when the container starts. The cluster's first pod creates the data; every later one copies it from the primary. If another server was

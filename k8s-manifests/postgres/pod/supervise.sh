@@ -79,7 +79,7 @@ while [ -z "$ending" ]; do
         wait_for "$child"
         child=
         if [ -z "$ending" ] && [ -e "$passing/wanted" ]; then
-            say "PostgreSQL ended, and nobody asked for that: $(tail -n 1 "$passing/log")"
+            say "PostgreSQL ended unexpectedly: $(tail -n 1 "$passing/log")"
             # A reconciliation started it, and reports this.
             [ -e /data/reconciling ] || exit 1
             mv "$passing/wanted" "$passing/unwanted"

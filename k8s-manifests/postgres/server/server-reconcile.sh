@@ -44,7 +44,7 @@ hold() {
 rewind_to() {
     stop
     if [ -e "$data.half" ]; then
-        echo "its data is half rewound, by an attempt that did not come to its end"
+        echo "its data is half rewound, by an attempt that did not finish"
         exit 9
     fi
     [ -n "${2:-}" ] || begin_rewind

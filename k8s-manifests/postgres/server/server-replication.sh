@@ -99,7 +99,7 @@ answers_as_standby() {
 
 promote() {
     if ! answers_as_standby; then
-        echo "$name: is no standby that answers, so it cannot be promoted (pg_is_in_recovery: ${answer:-no answer})" >&2
+        echo "$name: does not answer as a standby, so it cannot be promoted (pg_is_in_recovery: ${answer:-no answer})" >&2
         exit 1
     fi
     answer=$(ask "$name" 30 'SELECT pg_promote(true, 25)')
@@ -113,7 +113,7 @@ promote() {
 
 follow() {
     if ! answers_as_standby; then
-        echo "$name: is no standby that answers, so it follows nobody (pg_is_in_recovery: ${answer:-no answer})" >&2
+        echo "$name: does not answer as a standby, so it cannot follow a server (pg_is_in_recovery: ${answer:-no answer})" >&2
         exit 1
     fi
     slot_at "$1"
@@ -204,7 +204,7 @@ rewind() {
         stream_from "$rival"
         return 0
     fi
-    echo "$name: pg_rewind refused: $(reason); its data is made anew"
+    echo "$name: pg_rewind refused: $(reason); its data is copied again"
     copy_from
 }
 

@@ -24,7 +24,7 @@ configured() {
         found=$(ask "$name" 2 "SELECT CASE WHEN current_setting('$setting') = '$wanted'
                 OR unit IS NOT NULL AND setting || unit = '$wanted' THEN 'same' ELSE current_setting('$setting') END
             FROM pg_settings WHERE name = '$setting'") || {
-            echo "$name: does not tell its $setting: $found"
+            echo "$name: does not report its $setting: $found"
             exit 1
         }
         if [ "$found" != same ]; then
@@ -48,7 +48,7 @@ plain() {
         exit 1
     fi
     left=$(ask "$name" 2 "SELECT count(*) FROM pg_settings WHERE sourcefile LIKE '%/drill.conf'") || {
-        echo "$name: does not tell its settings: $left"
+        echo "$name: does not report its settings: $left"
         exit 1
     }
     if [ "$left" != 0 ]; then
@@ -64,5 +64,5 @@ cancel_waiting() {
         echo "$name: cannot be asked which commits wait: $answer" >&2
         exit 1
     }
-    echo "$name: $answer commits that waited for a standby were let go"
+    echo "$name: $answer commits that waited for a standby were released"
 }

@@ -66,7 +66,7 @@ final class ClusterDrillTest {
                 .as(verdicts)
                 .containsPattern("lost-writes +holds")
                 .containsPattern("redundancy-returns +(holds|undecided)")
-                .containsPattern("a tunnel of ssh by its\\s+own\\s+node");
+                .containsPattern("an\\s+SSH\\s+tunnel\\s+to\\s+its\\s+node");
         Typed again = typed("reconcile", "--site", "drilled", "--dry-run");
         assertThat(again.exit()).as(again.err()).isZero();
         assertThat(again.err()).contains("Nothing to reconcile");

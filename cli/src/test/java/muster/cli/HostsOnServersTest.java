@@ -147,7 +147,7 @@ final class HostsOnServersTest {
     void wrongCertificateOrUnit_isRefused() throws Exception {
         Typed stranger = muster(add("new", true, "stranger"));
         assertThat(stranger.exit()).as(stranger.err()).isEqualTo(3);
-        assertThat(flat(stranger)).contains("its certificate is not of the authority in --etcd-cacert");
+        assertThat(flat(stranger)).contains("its certificate is not signed by the CA in --etcd-cacert");
 
         String[] other = add("new", true, "ca");
         other[6] = "muster-no-such-unit";

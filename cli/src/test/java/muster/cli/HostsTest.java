@@ -124,7 +124,7 @@ final class HostsTest {
     void hosts_areListedShownAndAllowedByName() throws Exception {
         remember("");
         assertThat(muster("site", "list").out()).contains("1 × etcd, 1 × PostgreSQL", "nothing");
-        assertThat(muster("site", "show", "old").out()).contains("its nodes are not entered", "http://127.0.0.1:9");
+        assertThat(muster("site", "show", "old").out()).contains("no access to its nodes", "http://127.0.0.1:9");
         assertThat(muster("site", "allow", "old", "--nodes", "e7").err()).contains("old has no node e7. Nodes: e1");
         assertThat(muster("site", "allow", "old", "--nodes", "e1").exit()).isZero();
     }
@@ -134,7 +134,7 @@ final class HostsTest {
         remember("");
         Typed status = muster("status", "--site", "old");
         assertThat(status.exit()).as(status.err()).isEqualTo(3);
-        assertThat(status.out()).contains("no answer", "there is no way into them");
+        assertThat(status.out()).contains("no answer", "no SSH access is configured");
         assertThat(status.out().lines()).allMatch(line -> line.length() <= 80);
         assertThat(muster("doctor", "--site", "old").out()).contains("✗ access", "✗ members", "✗ servers");
     }

@@ -213,11 +213,7 @@ final class SiteTest {
         Typed status = muster("status", "--site", "prod");
         assertThat(status.exit()).isEqualTo(3);
         assertThat(status.out())
-                .contains(
-                        "no API server answers",
-                        "n1-0a1b2c3d",
-                        "refuses the connection",
-                        "the API alone tells of pods");
+                .contains("no API server answers", "n1-0a1b2c3d", "refuses the connection", "only the API lists pods");
     }
 
     @Test

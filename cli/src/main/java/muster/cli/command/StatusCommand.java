@@ -98,7 +98,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (scrape.address() != null && !watch) {
             throw UserException.usage(
-                    ErrorMessage.of("flag-needs-another", "--serve-metrics serves while --watch looks"),
+                    ErrorMessage.of("flag-needs-another", "--serve-metrics needs --watch"),
                     "muster status --watch --serve-metrics 127.0.0.1:9464");
         }
         Duration deadline = DurationFormat.parse(timeout)

@@ -83,7 +83,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
                 done(
                         "salvaged",
                         null,
-                        "%d writes that stood on %s alone"
+                        "%d writes that existed only on %s"
                                 .formatted(salvaged.writes().size(), salvaged.member()));
             case Event.WorkloadRemoved removed -> removed(removed);
             case Event.SecondaryStarted began ->

@@ -55,12 +55,12 @@ public final class PlanScreen {
             return "Nothing is broken; what happens meanwhile is recorded.";
         }
         String whom = plan.faults().stream().map(Plan.PlannedFault::member).collect(Collectors.joining(", "));
-        String warning = plan.exceeds() ? " It takes more than the cluster tolerates." : "";
+        String warning = plan.exceeds() ? " This exceeds the cluster's fault tolerance." : "";
         long recoversWithin = plan.faults().stream()
                 .mapToLong(fault -> fault.recoversWithin().toSeconds())
                 .max()
                 .orElse(0);
-        return "%s. %s: %s.%s %s About %d s in all; each node heals by itself after %d s at the latest."
+        return "%s. %s: %s.%s %s About %d s in all; each node recovers by itself after %d s at the latest."
                 .formatted(
                         plan.leader(),
                         plan.arithmetic(),

@@ -18,7 +18,7 @@ public final class RecoveryScreen {
 
     /** Returns the state of each server, the surviving server, and every command with its node. */
     public String plan(RecoveryEntry.Begun begun, List<PlannedStep> steps) {
-        StringBuilder text = new StringBuilder("Servers, as they tell of themselves; the furthest log first:\n");
+        StringBuilder text = new StringBuilder("Servers and their reported state, the newest log first:\n");
         List<MemberReport> ranked = new SurvivorSelection(begun.site(), begun.accounts()).ranked();
         ranked.forEach(account -> line(text, account.node(), account.describe()));
         begun.accounts().stream()
@@ -33,8 +33,8 @@ public final class RecoveryScreen {
                 text,
                 "survivor",
                 begun.snapshot().isEmpty()
-                        ? begun.survivor() + " goes on with its own data"
-                        : "%s goes on with the snapshot %s".formatted(begun.survivor(), begun.snapshot()));
+                        ? begun.survivor() + " continues with its own data"
+                        : "%s continues with the snapshot %s".formatted(begun.survivor(), begun.snapshot()));
         line(
                 text,
                 "copy first",
@@ -87,10 +87,10 @@ public final class RecoveryScreen {
                 .collect(Collectors.joining(", "));
         String unknown = silent.isEmpty() ? "" : "; what only %s had acknowledged cannot be known".formatted(silent);
         if (loss.best().isEmpty()) {
-            return "not known: no member told how far it had come" + unknown;
+            return "unknown: no member reported its revision" + unknown;
         }
         if (loss.revisions() == 0) {
-            return "nothing that any member told of: revision %d is kept%s".formatted(loss.kept(), unknown);
+            return "nothing that any member reported: revision %d is kept%s".formatted(loss.kept(), unknown);
         }
         return "%d revisions, %d to %d, which %s had; %d keys were changed in them%s"
                 .formatted(

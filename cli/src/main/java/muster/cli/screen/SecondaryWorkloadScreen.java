@@ -48,7 +48,7 @@ final class SecondaryWorkloadScreen {
                                                         ? Quantities.between(gap.leastNanos(), gap.mostNanos())
                                                         : gap.undecided(),
                                                 (window.fromNanos() - zeroNanos) / 1e9),
-                        prediction == null ? "nothing was foretold" : prediction.fits(),
+                        prediction == null ? "no prediction" : prediction.fits(),
                         "hit: " + secondary.shares(),
                         accounts.readBack()
                                 ? "%d of %d"

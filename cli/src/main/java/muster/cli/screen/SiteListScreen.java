@@ -21,7 +21,7 @@ public final class SiteListScreen {
     /** Returns the text to print for all sites. */
     public String list(List<SiteEntry> sites) {
         if (sites.isEmpty()) {
-            return "No site is named yet: muster site add NAME --kubeconfig FILE --context NAME\n";
+            return "No site is registered yet: muster site add NAME --kubeconfig FILE --context NAME\n";
         }
         TextTable table = new TextTable(false, false, false, false).row("site", "what", "access", "may be broken");
         for (SiteEntry site : sites) {
@@ -88,7 +88,7 @@ public final class SiteListScreen {
         return switch (site.accessKind()) {
             case "ssh" -> "ssh -F %s NODE".formatted(site.ssh());
             case "agent" -> "the node agent, through the API";
-            default -> "its nodes are not entered";
+            default -> "no access to its nodes";
         };
     }
 

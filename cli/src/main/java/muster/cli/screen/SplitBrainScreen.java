@@ -47,7 +47,7 @@ public final class SplitBrainScreen {
         }
         servers.lines().forEach(line -> screen.append(line).append('\n'));
         screen.append('\n');
-        line(screen, "fork", "they parted at %s".formatted(findings.fork()));
+        line(screen, "fork", "they diverged at %s".formatted(findings.fork()));
         for (SplitBrainReport.Side side : findings.sides()) {
             if (side.commits() != null && side.transactions() > 0) {
                 line(
@@ -68,7 +68,7 @@ public final class SplitBrainScreen {
         line(
                 screen,
                 "risk",
-                "a rewind of %s throws away or sets back %d rows; of %s, %d"
+                "a rewind of %s discards or reverts %d rows; of %s, %d"
                         .formatted(
                                 here,
                                 findings.lostByRewindHere(),
@@ -112,7 +112,7 @@ public final class SplitBrainScreen {
                 screen,
                 "way",
                 fails
-                        ? "pg_rewind would be refused; the loser's data is made anew by pg_basebackup"
+                        ? "pg_rewind would be refused; pg_basebackup rebuilds the loser's data"
                         : "pg_rewind, after its own dry run; pg_basebackup if that refuses");
         return screen.toString();
     }
@@ -173,10 +173,7 @@ public final class SplitBrainScreen {
                     "%d rows existed only on the losing side %s, or were changed there: %s"
                             .formatted(salvage.rows(), salvage.loser(), shorten.apply(Path.of(salvage.folder()))));
             if (salvage.acknowledged() > 0) {
-                line(
-                        screen,
-                        "told",
-                        "clients had been told of %d of them that they are safe".formatted(salvage.acknowledged()));
+                line(screen, "told", "%d of them were acknowledged to clients".formatted(salvage.acknowledged()));
             }
             if (!salvage.lost().isEmpty()) {
                 line(
@@ -214,7 +211,7 @@ public final class SplitBrainScreen {
             line(screen, "rows", "no row of a table with a primary key differs");
             return;
         }
-        TextTable table = new TextTable(false, true, false).row("table", "rows", "what became of them past the fork");
+        TextTable table = new TextTable(false, true, false).row("table", "rows", "changes since the fork");
         for (SplitBrainReport.TableChanges changes : findings.tables()) {
             for (SplitBrainReport.Count count : changes.rows()) {
                 table.row(

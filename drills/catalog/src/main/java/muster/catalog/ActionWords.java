@@ -18,7 +18,7 @@ final class ActionWords {
                     new ChoiceWord.Bare<>(
                             "rejoin", "A former primary becomes a standby of the present one.", new Action.Rejoin()),
                     new ChoiceWord.Bare<>(
-                            "rebuild", "A standby's data is copied anew from its primary.", new Action.Rebuild()),
+                            "rebuild", "A standby's data is copied again from its primary.", new Action.Rebuild()),
                     new ChoiceWord.Bare<>(
                             "replace",
                             "A member whose data is gone leaves, comes again as a learner, and is promoted.",
@@ -31,7 +31,7 @@ final class ActionWords {
                             "snapshot", "A snapshot of etcd is saved. A K3s cluster only.", new Action.Snapshot()),
                     new ChoiceWord.Bare<>(
                             "recover",
-                            "etcd, without a majority for good, is rebuilt from what is left. A K3s cluster only.",
+                            "etcd is rebuilt from a surviving member after a permanent quorum loss. A K3s cluster only.",
                             new Action.Recover()),
                     new ChoiceWord.Bare<>(
                             "restore",

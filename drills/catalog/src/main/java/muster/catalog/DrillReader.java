@@ -116,7 +116,7 @@ public final class DrillReader {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of("file-unreadable", "%s: the file cannot be read: %s", path, e.getMessage()),
-                    Suggestion.of("see to its permissions: ls -l %s", path),
+                    Suggestion.of("check its permissions: ls -l %s", path),
                     e);
         }
     }

@@ -104,7 +104,7 @@ final class DrillWords {
             new Field<>("expect", "What must be true of the run.", new ListShape<>("check", ExpectWords.SHAPE));
 
     private static final Field<Runbook> RUNBOOK =
-            new Field<>("runbook", "What an operator does when it happens unasked.", RunbookWords.SHAPE);
+            new Field<>("runbook", "What an operator does in a real incident.", RunbookWords.SHAPE);
 
     /** Without a decision, the record of a run only asks whether the cost is acceptable. */
     private static final Field<Optional<DrillDecision>> DECISION = new Field<>(
@@ -160,7 +160,7 @@ final class DrillWords {
             }
         }
         if (seen.contains("kubernetes") && seen.contains("k3s-pods")) {
-            values.refuse(values.place(ALSO_OBSERVE), "k3s-pods asks the API too: take kubernetes away");
+            values.refuse(values.place(ALSO_OBSERVE), "k3s-pods asks the API too: remove kubernetes");
             return false;
         }
         return fits;
@@ -192,14 +192,14 @@ final class DrillWords {
         if (!values.get(STORE).equals("postgres") && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
             values.refuse(
                     values.place(WORKLOAD),
-                    "%s keeps no accounts: take kind register or insert, or store postgres"
+                    "%s keeps no accounts: use kind register or insert, or store postgres"
                             .formatted(values.get(STORE)));
             return false;
         }
         boolean leased = Terminology.of(values.get(STORE)).leased();
         if (leased && values.get(WORKLOAD).kind() != Workload.Kind.INSERT) {
             values.refuse(
-                    values.place(WORKLOAD), "what a lease's holder does for an object is done once: take kind insert");
+                    values.place(WORKLOAD), "what a lease's holder does for an object is done once: use kind insert");
             return false;
         }
         return true;
@@ -219,7 +219,7 @@ final class DrillWords {
             if (values.get(STORE).equals("k3s-pods") && ExpectWords.readsValuesLocally(check)) {
                 values.refuse(
                         expected.place(),
-                        "%s judges what local reads return, and pods keep no registers: take store kubernetes"
+                        "%s judges what local reads return, and pods keep no registers: use store kubernetes"
                                 .formatted(check.id()));
                 fits = false;
             }

@@ -44,12 +44,12 @@ final class ExpectWords {
 
     private static final Field<Limit> GAP_AT_MOST = new Field<>(
             "at-most",
-            "How long: what the plan foretells from the timers in force, or a length of time.",
+            "How long: what the plan predicts from the timers in force, or a length of time.",
             new Choice<Limit>(
                     "limit",
                     List.of(new ChoiceWord.Bare<>(
                             "predicted",
-                            "What the plan foretells from the timers in force, a split vote included.",
+                            "What the plan predicts from the timers in force, a split vote included.",
                             new Limit.Predicted())),
                     Map.of(),
                     Optional.of(QuantityFormat.LENGTH.as(Limit.Fixed::new))));
@@ -73,10 +73,10 @@ final class ExpectWords {
                     guarantee(Guarantee.MONOTONIC_READS, "A read shows what the client read before."),
                     guarantee(
                             Guarantee.MONOTONIC_WRITES,
-                            "Who sees a write of a client also sees that client's earlier writes."),
+                            "A reader that sees a write of a client also sees that client's earlier writes."),
                     guarantee(
                             Guarantee.WRITES_FOLLOW_READS,
-                            "Who sees a write of a client also sees what that client had read before it.")));
+                            "A reader that sees a write of a client also sees what that client had read before it.")));
 
     /** One check. */
     static final Choice<Check> SHAPE = new Choice<>(
@@ -117,19 +117,15 @@ final class ExpectWords {
                                     values -> Optional.of(new WriteLatency(values.get(LATENCY_AT_MOST)))),
                             check -> check),
                     bare(new WritesStop(), "No write was acknowledged while the fault was held."),
-                    bare(
-                            new LocalReadsAnswer(),
-                            "Members that were left answered reads of what they have while writes stopped."),
+                    bare(new LocalReadsAnswer(), "The remaining members answered local reads while writes stopped."),
                     new ChoiceWord.Valued<>(
                             new LocalReadGap(Duration.ZERO).id(),
-                            "How long any member, hit or not, answered no read of what it has.",
+                            "How long any member, affected or not, answered no local read.",
                             new Fields<Check>(
                                     List.of(SILENT_AT_MOST),
                                     values -> Optional.of(new LocalReadGap(values.get(SILENT_AT_MOST)))),
                             check -> check),
-                    bare(
-                            new StaleLocalReads(),
-                            "Members that were hit went on to answer reads of what they have, from the past."),
+                    bare(new StaleLocalReads(), "The affected members answered local reads with stale data."),
                     new ChoiceWord.Valued<>(
                             new StalenessBound(Duration.ZERO).id(),
                             "How long before a local read its value may have been overwritten.",
@@ -156,11 +152,11 @@ final class ExpectWords {
                             "All accounts hold the same sum in every snapshot (workload kind bank).")),
             Map.of(
                     new FaultEffective().id(),
-                    "fault-effective is judged in every run that injects: take the line away",
+                    "fault-effective is judged in every run that injects: remove the line",
                     new RedundancyReturns().id(),
-                    "redundancy-returns is judged in every run that awaits it: take the line away",
+                    "redundancy-returns is judged in every run that awaits it: remove the line",
                     new SecondaryLostWrites().id(),
-                    "secondary-lost-writes is judged in every run that observes another store: take the line away"),
+                    "secondary-lost-writes is judged in every run that observes another store: remove the line"),
             Optional.empty());
 
     private ExpectWords() {}

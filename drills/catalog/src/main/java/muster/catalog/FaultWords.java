@@ -89,7 +89,7 @@ final class FaultWords {
 
     private static final Field<String> STANDBYS = new Field<>(
             "synchronous-standbys",
-            "synchronous_standby_names: whose word a commit waits for.",
+            "synchronous_standby_names: the standbys that must confirm a commit.",
             new FormattedShape<>(
                     "a list such as * or ANY 1 (p1, p2)", Pattern.compile("^(\\*|[A-Za-z0-9 ,()*]+)$"), Optional::of),
             Optional.of(""));
@@ -122,11 +122,11 @@ final class FaultWords {
             List.of(
                     new ChoiceWord.Bare<>(
                             "kill",
-                            "The process dies without a word (SIGKILL) and stays dead until the heal.",
+                            "The process is killed (SIGKILL) and stays dead until the recovery.",
                             new ProcessKill()),
                     new ChoiceWord.Bare<>(
                             "stop",
-                            "The process ends in order (SIGTERM), as for a restart, and stays ended until the heal.",
+                            "The process shuts down cleanly (SIGTERM), as for a restart, and stays ended until the recovery.",
                             new ProcessStop()),
                     new ChoiceWord.Bare<>(
                             "pause",
@@ -135,7 +135,7 @@ final class FaultWords {
                             new ProcessPause()),
                     new ChoiceWord.Bare<>(
                             "reboot",
-                            "The member's node restarts in order, and comes back by itself. A K3s cluster only.",
+                            "The member's node reboots cleanly, and comes back by itself. A K3s cluster only.",
                             new NodeReboot()),
                     new ChoiceWord.Bare<>(
                             "power-cut",
@@ -147,7 +147,7 @@ final class FaultWords {
                             new NodeLoss()),
                     new ChoiceWord.Bare<>(
                             "node-partition",
-                            "The member's whole node is alone, and all that runs there goes on. PostgreSQL in pods only.",
+                            "The member's whole node is isolated, and all that runs there goes on. PostgreSQL in pods only.",
                             new NodePartition()),
                     new ChoiceWord.Bare<>(
                             "switchover",
@@ -155,11 +155,11 @@ final class FaultWords {
                             new RequestedSwitchover()),
                     new ChoiceWord.Bare<>(
                             "lose-data",
-                            "The process dies (SIGKILL) and its data is gone; the heal puts an empty member in its place.",
+                            "The process dies (SIGKILL) and its data is gone; the recovery puts an empty member in its place.",
                             new DataLoss()),
                     new ChoiceWord.Bare<>(
                             "lose-disk",
-                            "The process dies (SIGKILL) and its disk is out of reach; the heal brings it back, unless the cluster was rebuilt without it. A K3s cluster only.",
+                            "The process dies (SIGKILL) and its disk is out of reach; the recovery brings it back, unless the cluster was rebuilt without it. A K3s cluster only.",
                             new DiskLoss()),
                     new ChoiceWord.Valued<>(
                             "isolate",
@@ -201,7 +201,7 @@ final class FaultWords {
                             new DiskFull()),
                     new ChoiceWord.Bare<>(
                             "quota-full",
-                            "etcd's space quota is full: every member refuses writes until the heal.",
+                            "etcd's space quota is full: every member refuses writes until the recovery.",
                             new QuotaFull()),
                     new ChoiceWord.Valued<>(
                             "clock-jump",

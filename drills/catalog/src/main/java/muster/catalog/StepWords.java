@@ -74,11 +74,11 @@ final class StepWords {
     private static final Field<Target> INJECT_TARGET = new Field<>("target", "Members to break.", TARGET);
 
     private static final Field<Duration> INJECT_FOR =
-            new Field<>("for", "How long it is held before it is healed.", QuantityFormat.LENGTH);
+            new Field<>("for", "How long the fault lasts.", QuantityFormat.LENGTH);
 
     private static final Field<List<Placed<Step>>> INJECT_STEPS = new Field<>(
             "steps",
-            "What happens while it is held; inner faults heal before it does.",
+            "What happens while it is held; inner faults are reverted first.",
             new ListShape<>("step", STEP),
             Optional.of(List.of()));
 
@@ -88,7 +88,7 @@ final class StepWords {
             new Field<>("target", "Member to act on, by its role before the fault.", TARGET);
 
     private static final Field<Duration> ACTION_WITHIN =
-            new Field<>("within", "How long it may take; later is a run that could not go on.", QuantityFormat.LENGTH);
+            new Field<>("within", "How long it may take; after that, the run fails.", QuantityFormat.LENGTH);
 
     private static final Field<Boolean> AWAIT_REDUNDANCY = new Field<>(
             "redundancy",
@@ -111,7 +111,7 @@ final class StepWords {
                             Step.Steady::new),
                     new ChoiceWord.Valued<>(
                             "inject",
-                            "Breaks something, holds it, and heals it.",
+                            "Injects a fault, holds it, and reverts it.",
                             new Fields<>(
                                     List.of(INJECT_FAULT, INJECT_TARGET, INJECT_FOR, INJECT_STEPS), StepWords::inject),
                             step -> step),

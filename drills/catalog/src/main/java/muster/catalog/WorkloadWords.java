@@ -94,7 +94,7 @@ final class WorkloadWords {
         if (swaps > 0 && kind != Workload.Kind.REGISTER) {
             values.refuse(
                     values.place(SWAPS),
-                    "swaps compare and set registers, and the kind of this workload is another: take the word away");
+                    "swaps compare and set registers, and the kind of this workload is another: remove the word");
             return Optional.empty();
         }
         if (kind == Workload.Kind.BANK && keys < 2) {

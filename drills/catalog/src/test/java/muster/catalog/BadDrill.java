@@ -53,12 +53,11 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "{clients: 3",
                         "{kind: lists, clients: 3",
-                        "5:18: unknown kind \"lists\"; the words that fit here: register, insert, bank"),
+                        "5:18: unknown kind \"lists\"; valid here: register, insert, bank"),
                 reader(
                         "{clients: 3",
                         "{kind: insert, swaps: 10%, clients: 3",
-                        "5:33: swaps compare and set registers, and the kind of this workload is another: take the word"
-                                + " away"),
+                        "5:33: swaps compare and set registers, and the kind of this workload is another: remove the word"),
                 reader(
                         "reads: 50%",
                         "reads: 50%, local-reads: 60%",
@@ -70,17 +69,17 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "{clients: 3",
                         "{kind: bank, clients: 3",
-                        "5:11: etcd keeps no accounts: take kind register or insert, or store postgres",
+                        "5:11: etcd keeps no accounts: use kind register or insert, or store postgres",
                         "13:5: linearizable could never be decided: transfers and snapshots are no part of it; bank"
                                 + " judges them"),
                 reader(
                         "store: etcd",
                         "store: k3s-scheduler",
-                        "5:11: what a lease's holder does for an object is done once: take kind insert"),
+                        "5:11: what a lease's holder does for an object is done once: use kind insert"),
                 reader(
                         "store: etcd",
                         "store: k3s-pods",
-                        "13:5: linearizable judges what local reads return, and pods keep no registers: take store"
+                        "13:5: linearizable judges what local reads return, and pods keep no registers: use store"
                                 + " kubernetes"),
                 both(
                         "- linearizable",
@@ -104,18 +103,18 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "store: etcd",
                         "store: postgres\nalso-observe: [kubernetes, k3s-pods]",
-                        "5:15: k3s-pods asks the API too: take kubernetes away"),
+                        "5:15: k3s-pods asks the API too: remove kubernetes"),
                 both(
                         "- linearizable",
                         "- secondary-lost-writes",
                         "13:5: secondary-lost-writes is judged in every run that"
-                                + " observes another store: take the line away"),
+                                + " observes another store: remove the line"),
                 // keywords
                 both("believes:", "beleives:", "2:1: unknown word \"beleives\"; did you mean \"believes\"?"),
                 both(
                         "store: etcd",
                         "store: etcd\ncolour: red",
-                        "5:1: unknown word \"colour\"; the words that fit here: title, believes, teaches, store,"
+                        "5:1: unknown word \"colour\"; valid here: title, believes, teaches, store,"
                                 + " also-observe, workload, timeline, expect, decision, runbook"),
                 both("keys: 4, ", "", "5:11: the word \"keys\" is missing; it takes a whole number from 1 to 1024"),
                 both(
@@ -139,23 +138,23 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "- linearizable",
                         "- availability",
-                        "13:5: unknown check \"availability\"; the words that fit here:"
+                        "13:5: unknown check \"availability\"; valid here:"
                                 + " write-gap, lost-writes, losses-salvaged, restored-to-snapshot, linearizable, elections, write-latency, writes-stop,"
                                 + " local-reads-answer, local-read-gap, stale-local-reads, staleness, session-guarantees,"
                                 + " broken-guarantees, elements-stay, bank"),
                 both(
                         "- linearizable",
                         "- fault-effective",
-                        "13:5: fault-effective is judged in every run that injects: take the" + " line away"),
+                        "13:5: fault-effective is judged in every run that injects: remove the line"),
                 both(
                         "- linearizable",
                         "- redundancy-returns: 30s",
-                        "13:5: redundancy-returns is judged in every run that awaits it: take the line away"),
+                        "13:5: redundancy-returns is judged in every run that awaits it: remove the line"),
                 both("fault: kill", "fault: kil", "8:21: unknown fault \"kil\"; did you mean \"kill\"?"),
                 both(
                         "fault: kill",
                         "fault: drown",
-                        "8:21: unknown fault \"drown\"; the words that fit here: kill, stop, pause, reboot, power-cut, node-loss, node-partition,"
+                        "8:21: unknown fault \"drown\"; valid here: kill, stop, pause, reboot, power-cut, node-loss, node-partition,"
                                 + " switchover, lose-data, lose-disk, isolate, cut, loss, delay, settings, disk-full, quota-full, clock-jump"),
                 both("fault: kill", "fault: isolate", "8:21: isolate needs a value: {from: …, direction: …}"),
                 both(
@@ -178,7 +177,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "redundancy: full",
                         "redundancy: some",
-                        "9:25: unknown redundancy \"some\"; the words that fit here:" + " full"),
+                        "9:25: unknown redundancy \"some\"; valid here:" + " full"),
                 both(
                         "at-most: predicted",
                         "at-most: prediced",
@@ -304,16 +303,16 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "12:5: lost-writes could never be decided: no call of the workload writes (reads: 100%)",
                         "13:5: linearizable could never be decided: it needs calls that read and calls that write"),
                 // YAML features that drills do not support
-                reader("title: The", "title: &t The", "1:8: anchors (&t) are not part of a drill: take it away"),
+                reader("title: The", "title: &t The", "1:8: anchors (&t) are not part of a drill: remove it"),
                 reader(
                         "teaches: [quorum]",
                         "teaches: &t [quorum, *t]",
-                        "3:10: anchors (&t) are not part of a drill: take it away",
+                        "3:10: anchors (&t) are not part of a drill: remove it",
                         "3:22: aliases (*t) are not part of a drill: write the value out"),
                 reader(
                         "title: The",
                         "title: !include The",
-                        "1:8: tags (\"!include\") are not part of a drill: take it" + " away"),
+                        "1:8: tags (\"!include\") are not part of a drill: remove it"),
                 both(
                         "clients: 3",
                         "<<: {clients: 3}",
@@ -334,7 +333,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "title: The",
                         "%YAML 1.2\n---\ntitle: The",
-                        "1:1: directives (%YAML, %TAG) are not part of a drill:" + " take the line away"),
+                        "1:1: directives (%YAML, %TAG) are not part of a drill:" + " remove the line"),
                 reader(
                         "verify: One leader.",
                         "verify: One leader.\n---\ntitle: Two",

@@ -131,15 +131,15 @@ final class ConnectionErrors {
             return "does not speak TLS; use http:// in its address";
         }
         if (lower.contains("unable to find valid certification path") || lower.contains("path does not chain")) {
-            return "its certificate is not of the authority in --cacert" + authority();
+            return "its certificate is not signed by the CA in --cacert" + authority();
         }
         if (lower.contains("no subject alternative") || lower.contains("no name matching")) {
             return "its certificate is for another address: " + text;
         }
         if (lower.contains("certificate_") || lower.contains("bad_certificate") || lower.contains("unknown_ca")) {
             return ownCertificate() == null
-                    ? "wants a client certificate; give --cert FILE --key FILE"
-                    : "does not take our client certificate %s: %s".formatted(describe(ownCertificate()), text);
+                    ? "requires a client certificate; give --cert FILE --key FILE"
+                    : "rejects the client certificate %s: %s".formatted(describe(ownCertificate()), text);
         }
         if (lower.contains("closed") || lower.contains("terminated the handshake")) {
             return PLAIN_TEXT;

@@ -111,14 +111,14 @@ final class EtcdTlsTest extends StoreContract {
     void clientCertificateOfAnotherCa_isRejected() throws Exception {
         EtcdAccess access = EtcdAccess.tls(
                 certificates.file("ca.pem"), certificates.file("stranger.pem"), certificates.file("stranger.key"));
-        assertGarbled(inspect(access, members().getFirst()), "not take our client certificate");
+        assertGarbled(inspect(access, members().getFirst()), "rejects the client certificate");
         assertThat(write(access, members().getFirst())).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
     void serverOfAnotherCa_isNotTrusted() throws Exception {
         EtcdAccess access = EtcdAccess.tls(certificates.file("stranger.pem"));
-        assertGarbled(inspect(access, members().getFirst()), "is not of the authority in --cacert");
+        assertGarbled(inspect(access, members().getFirst()), "is not signed by the CA in --cacert");
         assertThat(write(access, members().getFirst())).isInstanceOf(Outcome.Refused.class);
     }
 

@@ -30,6 +30,6 @@ final class EtcdVersion {
                 .orElseThrow(() -> new UserException(
                         ErrorMessage.of(
                                 "version-unknown", "%s --version does not name a version: %s", etcd, result.describe()),
-                        "see that it is etcd and runs on this machine"));
+                        "check that it is etcd and runs on this machine"));
     }
 }

@@ -104,7 +104,7 @@ public final class LabSite implements Site {
     @Override
     public Optional<String> latencyCaveat() {
         return LabFacts.TMPFS.equals(facts.dataOn())
-                ? Optional.of("the members' data lie in memory (tmpfs), where fsync costs nothing")
+                ? Optional.of("the members' data is in memory (tmpfs), where fsync costs nothing")
                 : Optional.empty();
     }
 

@@ -238,7 +238,7 @@ final class LabStarter {
     private UserException unhealthy(String what, String name) {
         return new UserException(
                 ErrorMessage.of("lab-not-started", "%s; its last message: %s", what, Lab.lastLine(folder.log(name))),
-                "see whether the machine is overloaded or its disk is full, then muster lab up");
+                "check whether the machine is overloaded or its disk is full, then muster lab up");
     }
 
     /**

@@ -83,7 +83,7 @@ record PostgresFolder(Path path, int major) {
             throw new UserException(
                     ErrorMessage.of(
                             "version-unknown", "%s --version does not name a version: %s", postgres, result.describe()),
-                    "see that it is PostgreSQL and runs on this machine");
+                    "check that it is PostgreSQL and runs on this machine");
         }
         return words[2];
     }

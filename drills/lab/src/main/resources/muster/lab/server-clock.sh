@@ -27,7 +27,7 @@ jump() {
 off() {
     sleep 1.1
     answer=$(ask "$name" 4 "SELECT extract(epoch FROM clock_timestamp())::bigint") || {
-        echo "$name: does not tell its time: $answer"
+        echo "$name: does not report its time: $answer"
         exit 1
     }
     difference=$((answer - $(date +%s)))

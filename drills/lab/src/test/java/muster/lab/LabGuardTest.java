@@ -125,7 +125,7 @@ final class LabGuardTest {
         assertThat(guard(member, "renew", "a", "1500").exit()).isEqualTo(REFUSED);
         Shell.Result second = guard(member, "acquire", "b", "1500", "another drill");
         assertThat(second.exit()).as("its harm is still armed").isEqualTo(REFUSED);
-        assertThat(second.err()).contains("kill of m1", "heals by itself in");
+        assertThat(second.err()).contains("kill of m1", "recovers by itself in");
     }
 
     @Test

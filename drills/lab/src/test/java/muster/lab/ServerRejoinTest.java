@@ -247,7 +247,7 @@ final class ServerRejoinTest {
         String last = further ? third : standby;
         servers.does(next, "promote");
         assertThat(servers.does(last, "follow " + next)).isEqualTo("%s: streams from %s\n".formatted(last, next));
-        assertThat(servers.verb(next, "follow " + last).err()).contains("is no standby that answers");
+        assertThat(servers.verb(next, "follow " + last).err()).contains("does not answer as a standby");
     }
 
     @Test

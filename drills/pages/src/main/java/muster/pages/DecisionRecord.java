@@ -95,7 +95,7 @@ final class DecisionRecord {
                                     ? "1 acknowledged write was"
                                     : Quantities.grouped(accounts.lost()) + " acknowledged writes were"));
         }
-        lines.add("Bad, because clients must live through this time without writes: %s."
+        lines.add("Bad, because clients must tolerate this time without writes: %s."
                 .formatted(runbookFacts.gap("writes")));
         if (accounts.unknown() > 0) {
             lines.add(

@@ -89,7 +89,7 @@ final class JunitFile {
             return Case.passed("everything-healed");
         }
         String left = String.join("\n", findings.unrecovered());
-        return new Case("everything-healed", new Problem("unhealed", "something is left unhealed", left), null);
+        return new Case("everything-healed", new Problem("unhealed", "a fault is still open", left), null);
     }
 
     private static Case ended(Report report, boolean red) {
@@ -109,7 +109,7 @@ final class JunitFile {
     private static @Nullable String interruption(Evidence evidence) {
         List<Event.RunFailed> failed = evidence.events(Event.RunFailed.class);
         if (!failed.isEmpty()) {
-            return "the run could not go on: "
+            return "the run could not continue: "
                     + Objects.requireNonNull(failed.getFirst()).why();
         }
         List<Event.Interrupted> interrupted = evidence.events(Event.Interrupted.class);

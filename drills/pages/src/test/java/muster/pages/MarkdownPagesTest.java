@@ -61,7 +61,7 @@ class MarkdownPagesTest {
     void runbook_saysHowTheClusterRecovered() {
         assertThat(RunbookPage.of(Runs.leaderKill()))
                 .contains("The members elected m3 by themselves: 1 election", "proved clean", "start m2");
-        assertThat(RunbookPage.of(Runs.unhealed())).contains("NOT healed");
+        assertThat(RunbookPage.of(Runs.unhealed())).contains("NOT recovered");
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class Nearest {
     /** Returns the hint for an unknown word: the most similar word, or otherwise all permitted words. */
     public static String hint(Optional<String> near, Collection<String> words) {
         return near.map(word -> "did you mean \"%s\"?".formatted(word))
-                .orElseGet(() -> "the words that fit here: " + String.join(", ", words));
+                .orElseGet(() -> "valid here: " + String.join(", ", words));
     }
 
     /**

@@ -37,7 +37,7 @@ public sealed interface YamlNode {
             return switch (kind) {
                 case TEXT -> "the text " + Quoted.of(text);
                 case WHOLE, FRACTION -> "the number " + Quoted.of(text);
-                case TRUTH -> "the truth value " + Quoted.of(text);
+                case TRUTH -> "the boolean " + Quoted.of(text);
                 case NOTHING -> "nothing";
             };
         }

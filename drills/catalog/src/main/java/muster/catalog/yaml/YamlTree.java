@@ -75,7 +75,7 @@ public final class YamlTree {
             return Optional.empty();
         }
         if (start.getSpecVersion().isPresent() || !start.getTags().isEmpty()) {
-            problems.add(place(start), "directives (%YAML, %TAG) are not part of a drill: take the line away");
+            problems.add(place(start), "directives (%YAML, %TAG) are not part of a drill: remove the line");
         }
         YamlNode root = node(next(), 0);
         next();
@@ -112,7 +112,7 @@ public final class YamlTree {
 
     private void refuseDecoration(NodeEvent event, YamlPosition position) {
         if (event.getAnchor().isPresent()) {
-            problems.add(position, "anchors (&%s) are not part of a drill: take it away".formatted(name(event)));
+            problems.add(position, "anchors (&%s) are not part of a drill: remove it".formatted(name(event)));
         }
         Optional<String> tag = switch (event) {
             case ScalarEvent scalar -> scalar.getTag();
@@ -120,7 +120,7 @@ public final class YamlTree {
             default -> Optional.empty();
         };
         tag.ifPresent(found ->
-                problems.add(position, "tags (%s) are not part of a drill: take it away".formatted(Quoted.of(found))));
+                problems.add(position, "tags (%s) are not part of a drill: remove it".formatted(Quoted.of(found))));
     }
 
     private static YamlNode scalar(ScalarEvent event, YamlPosition position) {

@@ -129,7 +129,7 @@ public record Elections(int atMost) implements Check {
         return answering.stream()
                 .filter(spacing -> !dense(spacing))
                 .findFirst()
-                .map(spacing -> "%s was asked %s; every 50 ms is needed to see a short reign."
+                .map(spacing -> "%s was asked %s; every 50 ms is needed to see a short term."
                         .formatted(
                                 spacing.member(),
                                 spacing.count() < 2 ? "once" : "every " + Quantities.length(spacing.medianNanos())));

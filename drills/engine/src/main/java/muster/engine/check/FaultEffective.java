@@ -53,7 +53,7 @@ public record FaultEffective() implements Check {
             return new Verdict.Undecided(measured, "Nothing was injected.");
         }
         if (bitten < faults.size()) {
-            return new Verdict.Undecided(measured, "The effect of a fault was never looked for.");
+            return new Verdict.Undecided(measured, "The effect of a fault was never verified.");
         }
         String seen = evidence.events(Event.FaultVerified.class).stream()
                 .map(Event.FaultVerified::evidence)

@@ -15,7 +15,7 @@ public final class IncompleteRun {
             return Optional.of("the run was interrupted by SIG%s".formatted(interrupted.signal()));
         }
         for (Event.RunFailed failed : evidence.events(Event.RunFailed.class)) {
-            return Optional.of("the run could not go on: %s".formatted(failed.why()));
+            return Optional.of("the run could not continue: %s".formatted(failed.why()));
         }
         return evidence.journal().getLast().event() instanceof Event.RunEnded
                 ? Optional.empty()

@@ -39,7 +39,7 @@ public record LocalReadGap(Duration atMost) implements Check {
     public Verdict evaluate(Evidence evidence) {
         if (evidence.worstStallNanos().isEmpty()) {
             return new Verdict.Undecided(
-                    "not measured", "Our own stalls were not measured, so that no gap can be told from one of ours.");
+                    "not measured", "Muster's own pauses were not measured, so a gap may be one of them.");
         }
         List<String> figures = new ArrayList<>();
         List<String> broken = new ArrayList<>();
@@ -64,7 +64,7 @@ public record LocalReadGap(Duration atMost) implements Check {
             return new Verdict.Undecided(measured, String.join("; ", doubts) + ".");
         }
         return IncompleteRun.judged(
-                evidence, new Verdict.Holds(measured, "Every member went on to answer local reads."));
+                evidence, new Verdict.Holds(measured, "Every member continued to answer local reads."));
     }
 
     private void evaluate(

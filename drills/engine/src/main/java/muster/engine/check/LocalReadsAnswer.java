@@ -59,7 +59,7 @@ public record LocalReadsAnswer() implements Check {
             return new Verdict.Undecided(measured, "%s was not asked.".formatted(String.join(", ", unasked)));
         }
         return IncompleteRun.judged(
-                evidence, new Verdict.Holds(measured, "Reads of what a member has, perhaps stale, were answered."));
+                evidence, new Verdict.Holds(measured, "Local reads, which may be stale, were answered."));
     }
 
     private static OperationList reads(Evidence evidence, QuorumLoss loss, String member) {

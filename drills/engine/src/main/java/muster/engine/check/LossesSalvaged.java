@@ -60,7 +60,7 @@ public record LossesSalvaged() implements Check {
                         measured,
                         missing.isEmpty()
                                 ? "Every acknowledged write is in the store."
-                                : "What stood on the losing side alone was written to %s."
+                                : "What existed only on the losing side was written to %s."
                                         .formatted(String.join(
                                                 ", ",
                                                 evidence.events(Event.Salvaged.class).stream()

@@ -94,7 +94,7 @@ public record LostWrites(long allowed) implements Check {
         long diverged = of(missing, accounts.diverged().ids(), true).size();
         return diverged == 0
                 ? ""
-                : " (%s of them stood on the losing side alone, and %s salvaged)"
+                : " (%s of them existed only on the losing side, and %s salvaged)"
                         .formatted(Quantities.grouped(diverged), diverged == 1 ? "was" : "were");
     }
 
@@ -114,7 +114,7 @@ public record LostWrites(long allowed) implements Check {
         List<String> lines = new ArrayList<>();
         BitSet diverged = accounts.diverged().ids();
         list(lines, of(missing, diverged, false), "and is not in the store");
-        list(lines, of(missing, diverged, true), "and stood on the losing side alone");
+        list(lines, of(missing, diverged, true), "and existed only on the losing side");
         list(lines, accounts.resurrected(), "and is in the store");
         list(lines, accounts.duplicated(), "and was applied more than once");
         return lines;

@@ -37,7 +37,7 @@ public record RedundancyReturns() implements Check {
         }
         List<Event.RedundancyReached> reached = evidence.events(Event.RedundancyReached.class);
         if (reached.isEmpty()) {
-            return new Verdict.Undecided("not measured", "The run never got as far as to wait for it.");
+            return new Verdict.Undecided("not measured", "The run ended before it waited for redundancy.");
         }
         Event.RedundancyReached last = reached.getLast();
         return IncompleteRun.judged(

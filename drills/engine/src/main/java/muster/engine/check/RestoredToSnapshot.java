@@ -71,7 +71,7 @@ public record RestoredToSnapshot() implements Check {
         if (before.isEmpty() || after.isEmpty()) {
             return new Verdict.Undecided(
                     measured,
-                    "No write was acknowledged %s, so that nothing tells where the store went back to."
+                    "No write was acknowledged %s, so the restore point is unknown."
                             .formatted(before.isEmpty() ? "before the snapshot" : "between snapshot and restore"));
         }
         return IncompleteRun.judged(

@@ -25,7 +25,7 @@ public record StaleLocalReads() implements Check {
 
     @Override
     public String allows() {
-        return "every member that is hit answers from the past";
+        return "every affected member returns stale data";
     }
 
     @Override
@@ -62,7 +62,7 @@ public record StaleLocalReads() implements Check {
                             Quantities.grouped(staleness.reads()),
                             Quantities.length(staleness.mostNanos())));
             if (staleness.stale() == 0) {
-                otherwise.add("%s answered %s of %s, none of them from the past"
+                otherwise.add("%s answered %s of %s, none of them stale"
                         .formatted(
                                 fault.member(),
                                 Quantities.grouped(staleness.reads()),
@@ -76,8 +76,7 @@ public record StaleLocalReads() implements Check {
         if (!unasked.isEmpty()) {
             return new Verdict.Undecided(measured, "%s was not asked.".formatted(String.join(", ", unasked)));
         }
-        return IncompleteRun.judged(
-                evidence, new Verdict.Holds(measured, "Reads of what a member has were answered from the past."));
+        return IncompleteRun.judged(evidence, new Verdict.Holds(measured, "Local reads returned stale data."));
     }
 
     private static IntPredicate reads(Evidence evidence, Evidence.FaultRecord fault, OperationList calls) {

@@ -47,7 +47,7 @@ public record WriteGap(Limit atMost) implements Check {
         }
         if (evidence.worstStallNanos().isEmpty()) {
             return new Verdict.Undecided(
-                    "not measured", "Our own stalls were not measured, so that no gap can be told from one of ours.");
+                    "not measured", "Muster's own pauses were not measured, so a gap may be one of them.");
         }
         Optional<Gap> gap = Gaps.longest(writes, evidence.judged(), evidence::stallNanosAt);
         if (gap.isEmpty()) {
@@ -126,7 +126,7 @@ public record WriteGap(Limit atMost) implements Check {
                 done.put(fault.injected().fromNanos(), what);
             }
             if (fault.recovered() != null) {
-                done.put(fault.recovered().fromNanos(), "the heal of " + what);
+                done.put(fault.recovered().fromNanos(), "the recovery of " + what);
             }
         }
         return done.entrySet().stream()

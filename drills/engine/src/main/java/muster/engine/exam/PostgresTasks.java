@@ -63,7 +63,7 @@ record PostgresTasks(Evidence evidence) {
         WriteAccounting accounts = WriteAccounting.of(evidence);
         WriteAccounting others = WriteAccounting.of(etcd);
         if (!accounts.readBack() || !others.readBack()) {
-            return Finding.failed("The writes could not be read back, so that nobody knows whether some are lost.");
+            return Finding.failed("The writes could not be read back, so it is unknown whether some are lost.");
         }
         long acknowledged = (long) accounts.found().size()
                 + accounts.missing().size()

@@ -47,7 +47,7 @@ public record PracticeResult(
                                                 incident.kind().text())),
                         moment(noticed, "you noticed it"),
                         moment(diagnosed, "you named it"),
-                        moment(repaired, "everything was whole again"))
+                        moment(repaired, "everything was healthy again"))
                 .stream()
                 .filter(moment -> !moment.at().isNegative())
                 .toList();

@@ -45,7 +45,7 @@ public record ChangedSettings(String synchronousStandbys, String synchronousComm
 
     @Override
     public String recoveryText() {
-        return "the drill's settings are taken away and the server's own are in force again";
+        return "the server's own settings are restored";
     }
 
     private List<String> lines() {

@@ -133,7 +133,7 @@ final class FaultRecovery implements Protocol.Closer {
             settled = result.describe();
             return true;
         }
-        evidence = result.ok() ? "" : "the healing command failed: " + result.errorText();
+        evidence = result.ok() ? "" : "the recovery command failed: " + result.errorText();
         return true;
     }
 
@@ -179,7 +179,7 @@ final class FaultRecovery implements Protocol.Closer {
             note(new Event.FaultDisarmed(intent.injection(), result.describe()));
             return true;
         }
-        evidence = "clean, but its node still holds a heal for it: " + result.describe();
+        evidence = "clean, but its recovery timer is still armed: " + result.describe();
         return false;
     }
 

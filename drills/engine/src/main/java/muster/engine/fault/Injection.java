@@ -134,7 +134,8 @@ public final class Injection implements AutoCloseable {
     private void perform(InjectPhase stage) throws InterruptedException {
         switch (stage) {
             case INTEND -> intend();
-            case ARM -> require(guard.arm(intent.id(), injectionContext.token(), sent), "its heal could not be armed");
+            case ARM ->
+                require(guard.arm(intent.id(), injectionContext.token(), sent), "its recovery could not be armed");
             case READ_BACK -> readBack();
             case INJECT -> inject();
             case PROVE -> prove();
@@ -154,7 +155,7 @@ public final class Injection implements AutoCloseable {
     }
 
     private void readBack() throws InterruptedException {
-        Shell.Result armed = require(guard.armed(intent.id()), "its heal is not armed");
+        Shell.Result armed = require(guard.armed(intent.id()), "its recovery is not armed");
         injectionContext
                 .journal()
                 .accept(new Event.FaultArmed(intent.injection(), fault.recoversWithin(), armed.describe()));

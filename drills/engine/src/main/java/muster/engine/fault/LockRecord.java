@@ -117,7 +117,7 @@ public final class LockRecord {
     private UserException unusable(Exception cause) {
         return new UserException(
                 ErrorMessage.of("lock-unreadable", "cannot read the lock file %s: %s", file, cause.getMessage()),
-                "make the folder writable and delete that file; a lock that was left falls with its lease",
+                "make the folder writable and delete that file; a remaining lock expires with its lease",
                 cause);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The member's whole node is alone, and all that lives there goes on. Clients that stand on the node still reach it. */
+/** The member's whole node is isolated, and all that lives there goes on. Clients that stand on the node still reach it. */
 @JsonTypeName("node-partition")
 public record NodePartition() implements Fault {
     @Override
@@ -30,7 +30,7 @@ public record NodePartition() implements Fault {
 
     @Override
     public String effectText() {
-        return "its whole node is alone: a packet filter there drops all that comes from or goes to other machines";
+        return "its whole node is isolated: a packet filter there drops all that comes from or goes to other machines";
     }
 
     @Override

@@ -8,7 +8,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Prediction;
 import muster.engine.history.Timers;
 
-/** The node restarts in order, with all that runs on it. */
+/** The node reboots cleanly, with all that runs on it. */
 @JsonTypeName("reboot")
 public record NodeReboot() implements Fault {
 
@@ -47,7 +47,7 @@ public record NodeReboot() implements Fault {
 
     @Override
     public String effectText() {
-        return "its node restarts in order";
+        return "its node reboots cleanly";
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The process dies without a word (SIGKILL), and stays dead until the heal. */
+/** The process is killed (SIGKILL), and stays dead until the recovery. */
 @JsonTypeName("kill")
 public record ProcessKill() implements Fault {
     @Override
@@ -30,7 +30,7 @@ public record ProcessKill() implements Fault {
 
     @Override
     public String effectText() {
-        return "its process dies without a word (SIGKILL)";
+        return "its process is killed (SIGKILL)";
     }
 
     @Override

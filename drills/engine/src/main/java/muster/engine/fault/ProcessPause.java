@@ -35,6 +35,6 @@ public record ProcessPause() implements Fault {
 
     @Override
     public String recoveryText() {
-        return "the process goes on (SIGCONT)";
+        return "the process resumes (SIGCONT)";
     }
 }

@@ -7,7 +7,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Prediction;
 import muster.engine.history.Timers;
 
-/** The process ends in order (SIGTERM), as for a restart, and stays ended until the heal. */
+/** The process shuts down cleanly (SIGTERM), as for a restart, and stays ended until the recovery. */
 @JsonTypeName("stop")
 public record ProcessStop() implements Fault {
     @Override
@@ -37,7 +37,7 @@ public record ProcessStop() implements Fault {
 
     @Override
     public String effectText() {
-        return "its process ends in order (SIGTERM)";
+        return "its process shuts down cleanly (SIGTERM)";
     }
 
     @Override

@@ -155,9 +155,9 @@ public sealed interface Prediction {
                                 seconds(election.mostOneRound()),
                                 seconds(election.mostTwoRounds()));
             case Handover handover ->
-                "handed over in order: no writes for at most %s".formatted(seconds(handover.most()));
+                "leadership is transferred: no writes for at most %s".formatted(seconds(handover.most()));
             case UntilHealed healed ->
-                "writes WILL stop until the heal after %s, at most %s in all"
+                "writes WILL stop until the recovery after %s, at most %s in all"
                         .formatted(seconds(healed.held()), seconds(healed.most()));
             case Promotion promotion ->
                 "no writes until the promotion, ordered after %s, and for at most %s from that order on"

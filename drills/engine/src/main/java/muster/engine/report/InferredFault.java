@@ -52,7 +52,7 @@ record InferredFault(Interval at, String text, long endNanos) {
             } else if (last != null) {
                 return Optional.of(new InferredFault(
                         new Interval(last.askedNanos(), sample.answeredNanos()),
-                        "%s answered, and at the next asking did not".formatted(member),
+                        "%s answered, but not at the next poll".formatted(member),
                         0));
             }
         }

@@ -214,7 +214,7 @@ final class Phases {
         }
         List<Event.RedundancyReached> reached = evidence.events(Event.RedundancyReached.class);
         if (reached.isEmpty()) {
-            notReached(name, "undecided: it was not waited for");
+            notReached(name, "undecided: the run did not wait for it");
             return;
         }
         reached(name, reached.getLast().reached(), reached.getLast().text());

@@ -157,10 +157,10 @@ public final class Planner {
                             site.name(),
                             longest.toSeconds(),
                             most.toSeconds()),
-                    "shorten the drill's \"for\", or enter the nodes by ssh: muster site add NAME --ssh CONFIG");
+                    "shorten the drill's \"for\", or access the nodes by ssh: muster site add NAME --ssh CONFIG");
         }
         return new ImpactEstimate(
-                "%s; the nodes are reached through the API, which goes too: they heal by themselves after %d s at the latest, and until the API is back nothing is proved clean"
+                "%s; the nodes are reached through the API, which goes too: they recover by themselves after %d s at the latest, and until the API is back nothing is proved clean"
                         .formatted(verdict.arithmetic(), longest.toSeconds()),
                 true,
                 verdict.prediction());
@@ -241,7 +241,7 @@ public final class Planner {
     }
 
     private Timers timers() {
-        return Objects.requireNonNull(site.timers(), "nobody elects there");
+        return Objects.requireNonNull(site.timers(), "this store has no elections");
     }
 
     private LeadershipView.AgreedLeader healthyLeader(LeadershipView view, Terminology terms) {

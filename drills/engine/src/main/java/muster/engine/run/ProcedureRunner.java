@@ -50,8 +50,8 @@ final class ProcedureRunner implements Procedure.ProgressListener {
         } finally {
             procedure
                     .left()
-                    .ifPresent(remedy -> note(
-                            new Event.ActionIncomplete(place, "%s has not come to its end".formatted(text), remedy)));
+                    .ifPresent(remedy ->
+                            note(new Event.ActionIncomplete(place, "%s has not finished".formatted(text), remedy)));
         }
     }
 

@@ -51,13 +51,13 @@ final class Redundancy {
         StatusSample before = earlierLeader;
         if (before == null || !before.member().equals(leader.member())) {
             earlierLeader = leader;
-            return new State(false, "waiting for a second word from %s".formatted(leader.member()));
+            return new State(false, "waiting for a second status from %s".formatted(leader.member()));
         }
         boolean askedSince = view.statusSamples().stream()
                 .filter(sample -> !sample.member().equals(leader.member()))
                 .allMatch(sample -> sample.askedNanos() >= before.answeredNanos());
         if (!askedSince) {
-            return new State(false, "waiting for every %s's second word".formatted(terms.member()));
+            return new State(false, "waiting for every %s's second status".formatted(terms.member()));
         }
         earlierLeader = leader;
         List<String> behind = behind(raftSamples, before);

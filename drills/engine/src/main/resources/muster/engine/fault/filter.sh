@@ -99,7 +99,7 @@ door() {
 whole_node() {
     port=$(door)
     if [ -z "$port" ]; then
-        echo "$name: was not entered by ssh: nobody could look after it then" >&2
+        echo "$name: is not accessed by ssh, so Muster could not reach it during the fault" >&2
         return 1
     fi
     devices=$(edges "$@")

@@ -167,11 +167,11 @@ alarm() {
 }
 
 require_armed() {
-    is_open "$1" && [ -e "$1/injectable" ] || refuse "its heal is not armed"
-    alarm "$1" shows >/dev/null 2>&1 || refuse "nothing waits for its heal's deadline"
+    is_open "$1" && [ -e "$1/injectable" ] || refuse "its recovery is not armed"
+    alarm "$1" shows >/dev/null 2>&1 || refuse "no recovery timer is running"
     read -r armed_boot deadline <"$1/deadline"
     now
-    [ "$armed_boot" = "$boot" ] && [ "$deadline" -gt "$now" ] || refuse "its heal's deadline has passed"
+    [ "$armed_boot" = "$boot" ] && [ "$deadline" -gt "$now" ] || refuse "its recovery deadline has passed"
 }
 
 # Retries recovery until the node is clean or the fault is disarmed. Discards the recovery script's output: writing it to a full disk would fail.
@@ -249,7 +249,7 @@ case $verb in
             fi
             read -r _ deadline <"$harm/deadline"
             seconds_until "$deadline"
-            refuse "an earlier drill's harm is still open here: $(cat "$harm/what"), heals by itself in $left s at the latest"
+            refuse "an earlier drill's fault is still open here: $(cat "$harm/what"), recovers by itself in $left s at the latest"
         done
         enter_lease
         now
@@ -299,11 +299,11 @@ case $verb in
         rounds=100
         until shown=$(alarm "$harm" shows 2>&1); do
             rounds=$((rounds - 1))
-            [ "$rounds" -gt 0 ] && [ -d "$harm" ] || refuse "nothing waits for its heal's deadline${shown:+: $shown}"
+            [ "$rounds" -gt 0 ] && [ -d "$harm" ] || refuse "no recovery timer is running${shown:+: $shown}"
             sleep 0.02
         done
         require_armed "$harm"
-        echo "heals by itself in $(((deadline - now) / 100)) s at the latest${shown:+: $shown}"
+        echo "recovers by itself in $(((deadline - now) / 100)) s at the latest${shown:+: $shown}"
         ;;
     inject)
         harm=$here/harms/$1
@@ -342,7 +342,7 @@ case $verb in
         enter_gate
         # An inject command may still be on its way: only a recovery that held this lock prevents it.
         if is_open "$harm" && [ -e "$harm/injectable" ]; then
-            refuse "its heal has not run, or that could not be noted"
+            refuse "its recovery has not run, or could not be recorded"
         fi
         said=$(alarm "$harm" clear 2>&1) || [ ! -s "$harm/alarm" ] ||
             refuse "its alarm is not cleared: $(printf '%s\n' "$said" | tail -n 1)"
@@ -382,7 +382,7 @@ case $verb in
             left_open=1
             read -r _ deadline 2>/dev/null <"$harm/deadline" || deadline=0
             seconds_until "$deadline"
-            echo "${harm##*/}: open, heals by itself in $left s at the latest${seen:+; not yet: $seen}"
+            echo "${harm##*/}: open, recovers by itself in $left s at the latest${seen:+; not yet: $seen}"
         done
         exit "$left_open"
         ;;

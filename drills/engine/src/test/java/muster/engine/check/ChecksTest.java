@@ -95,7 +95,7 @@ class ChecksTest {
         broken(
                 new WriteGap(new Limit.Predicted()),
                 late,
-                "what was done last before it ended: the heal of kill of m1, from 3.000 s on");
+                "what was done last before it ended: the recovery of kill of m1, from 3.000 s on");
     }
 
     @Test
@@ -126,7 +126,7 @@ class ChecksTest {
     @Test
     void writeGap_isUndecidedWithoutPauseMeasurement() {
         Evidence evidence = members().steadyWrites(0, 500, 10).ended(600).build();
-        undecided(new WriteGap(millis(500)), evidence, "Our own stalls were not measured");
+        undecided(new WriteGap(millis(500)), evidence, "Muster's own pauses were not measured");
     }
 
     @Test
@@ -249,10 +249,10 @@ class ChecksTest {
         broken(
                 new LostWrites(1),
                 evidence,
-                "write 1 of client 1 (k1 = v1) was acknowledged by m1 at 0.003 s and stood on the losing side alone");
+                "write 1 of client 1 (k1 = v1) was acknowledged by m1 at 0.003 s and existed only on the losing side");
         assertThat(new LostWrites(1).evaluate(evidence).why())
                 .isEqualTo("2 of 3 acknowledged writes are not in the store"
-                        + " (1 of them stood on the losing side alone, and was salvaged)."
+                        + " (1 of them existed only on the losing side, and was salvaged)."
                         + " Of 1 acknowledged with a warning, which promises less, 1 is not in the store.");
         holds(new LostWrites(2), evidence, "2 of 3");
     }
@@ -525,7 +525,7 @@ class ChecksTest {
         broken(
                 new StaleLocalReads(),
                 cutOff().op(readLocally(12, "m1", "new", 2_500)).ended(4_000).build(),
-                "m1 answered 1 of 1 local read, none of them from the past");
+                "m1 answered 1 of 1 local read, none of them stale");
         broken(
                 new StaleLocalReads(),
                 cutOff().localRead("m1", 2_000, false).ended(4_000).build(),
@@ -560,7 +560,7 @@ class ChecksTest {
                 .event(1, new Event.FaultIntended(1, "kill", "m1", "n1", "start m1"))
                 .ended(4)
                 .build();
-        undecided(new FaultEffective(), failed, "never looked for");
+        undecided(new FaultEffective(), failed, "never verified");
     }
 
     @Test
@@ -574,7 +574,7 @@ class ChecksTest {
                         .ended(7)
                         .build(),
                 "m2 lags");
-        undecided(new RedundancyReturns(), members().ended(7).build(), "never got as far");
+        undecided(new RedundancyReturns(), members().ended(7).build(), "ended before it waited");
     }
 
     @Test

@@ -74,8 +74,8 @@ final class GuardShortageTest {
                 shortage,
                 "$guard heal x \"$recover\" >/dev/null || exit 9; $guard disarm x; wait $fault 2>/dev/null; $guard open");
         if (shortage == Shortage.READ_ONLY) {
-            assertThat(result.err()).contains("its heal has not run, or that could not be noted");
-            assertThat(result.out()).startsWith("x: open, heals by itself in");
+            assertThat(result.err()).contains("its recovery has not run, or could not be recorded");
+            assertThat(result.out()).startsWith("x: open, recovers by itself in");
         } else {
             assertThat(result.err()).isEmpty();
             assertThat(result.out()).isEqualTo("disarmed\n");

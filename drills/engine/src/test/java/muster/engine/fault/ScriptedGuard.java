@@ -53,10 +53,11 @@ final class ScriptedGuard {
                 armed.add(first);
                 yield ok("");
             }
-            case "armed" -> armed.contains(first) ? ok("heals by itself in 30 s at the latest") : refused("not armed");
+            case "armed" ->
+                armed.contains(first) ? ok("recovers by itself in 30 s at the latest") : refused("not armed");
             case "inject" -> {
                 boolean allowed = armed.contains(first) && arguments.get(1).equals(locks.get(node));
-                yield allowed ? run.apply(arguments.get(2)) : refused("its heal is not armed");
+                yield allowed ? run.apply(arguments.get(2)) : refused("its recovery is not armed");
             }
             case "act" ->
                 first.equals(locks.get(node)) ? run.apply(arguments.get(2)) : refused("the lock's lease has run out");

@@ -282,7 +282,7 @@ class ReporterTest {
                 .build();
         assertThat(findings(evidence).exit()).isEqualTo(3);
         assertThat(findings(evidence).sentence())
-                .startsWith("The run could not go on: m3 died by itself. Until then: ");
+                .startsWith("The run could not continue: m3 died by itself. Until then: ");
     }
 
     @Test

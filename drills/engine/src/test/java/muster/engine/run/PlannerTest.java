@@ -110,7 +110,7 @@ class PlannerTest {
         assertThat(plan.exceeds()).isTrue();
         assertThat(plan.faults()).extracting(Plan.PlannedFault::member).containsExactly("m3", "m1");
         assertThat(plan.prediction()).isInstanceOf(Prediction.UntilHealed.class);
-        assertThat(plan.prediction().describe()).startsWith("writes WILL stop until the heal after 15.0 s");
+        assertThat(plan.prediction().describe()).startsWith("writes WILL stop until the recovery after 15.0 s");
     }
 
     @Test

@@ -134,7 +134,7 @@ class ProcedureRunnerTest {
                 .containsSubsequence("ActionFailed", "ActionIncomplete", "RecoveryStarted", "RecoveryVerified");
         assertThat(run.findings().exit()).isEqualTo(4);
         assertThat(run.findings().unrecovered())
-                .containsExactly("recover m3 has not come to its end: muster recover etcd --site lab");
+                .containsExactly("recover m3 has not finished: muster recover etcd --site lab");
     }
 
     @Test

@@ -85,7 +85,7 @@ public final class AgentAccess implements NodeAccess {
                         "agent-without-pod-tunnel",
                         "%s: the node agent reaches only the node's own ports, not those of a pod",
                         node),
-                "enter the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+                "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
     }
 
     /** The API server connects to the node itself, so that its name cannot lead to another machine. */

@@ -155,7 +155,7 @@ public final class LeaseStore implements Store {
             reply = lease.get(Math.max(1, leftNanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             lease.cancel(true);
-            return new StatusSample.TimedOut("its API server does not tell of the lease");
+            return new StatusSample.TimedOut("its API server does not return the lease");
         } catch (ExecutionException e) {
             return new StatusSample.InvalidResponse("its API server: " + ApiOutcomes.describe(e));
         }

@@ -62,7 +62,7 @@ final class LeasedWorkClient implements Client {
                         .thenApply(this::observed);
             case WRITE, COMPARE_AND_SET ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: the work of an object is done once; take kind insert"));
+                        new Outcome.Refused("not sent: the work of an object is done once; use kind insert"));
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
                         new Outcome.Refused("not sent: %s keeps no accounts".formatted(work.store())));

@@ -109,7 +109,7 @@ public final class PodStore implements Store {
         AnyServer any = api.any(deadline);
         try {
             for (Member server : api.servers()) {
-                JsonNode node = any.ask("told of a node", ApiRequests.Request.get("/api/v1/nodes/" + server.node()))
+                JsonNode node = any.ask("returned a node", ApiRequests.Request.get("/api/v1/nodes/" + server.node()))
                         .body();
                 any.ask(
                         "made a pod",

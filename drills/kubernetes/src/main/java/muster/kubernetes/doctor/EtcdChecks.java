@@ -68,7 +68,7 @@ final class EtcdChecks {
     private void votes() {
         if (examined.listed().isEmpty()) {
             findings.add(SiteFinding.bad(
-                    ETCD, "voters", "no member tells the list of members", "bring a majority of the servers back"));
+                    ETCD, "voters", "no member returns the member list", "bring a majority of the servers back"));
             return;
         }
         List<String> learners = examined.listed().stream()

@@ -23,7 +23,7 @@ public final class HostChecks {
         return SiteFinding.bad(
                 "hosts",
                 "access",
-                "there is no way into them",
+                "no SSH access is configured",
                 Suggestion.of("muster site remove %s && muster site add %s … --ssh CONFIG", site, site));
     }
 
@@ -103,7 +103,7 @@ public final class HostChecks {
                                 "etcd",
                                 "voters",
                                 "%d, which tolerate no more than %d would".formatted(voters, voters - 1),
-                                "add a member, or take one away"));
+                                "add a member, or remove one"));
         String alarms = etcd.members().stream()
                 .flatMap(row -> row.alarms().stream())
                 .distinct()

@@ -32,7 +32,7 @@ final class NodeChecks {
             findings.add(SiteFinding.bad(
                     "nodes",
                     "access",
-                    "there is no way into them",
+                    "no SSH access is configured",
                     "give --ssh CONFIG, or --agent after: kubectl apply -k k8s-manifests/node-agent"));
             return findings;
         }
@@ -106,7 +106,7 @@ final class NodeChecks {
                     node, "disk", "it has no server/db folder", "muster status, to see where its objects lie"));
             return;
         }
-        String text = "%d GiB of %d GiB free where etcd lies".formatted(free / GIBIBYTE, size / GIBIBYTE);
+        String text = "%d GiB of %d GiB free on etcd's disk".formatted(free / GIBIBYTE, size / GIBIBYTE);
         findings.add(
                 free * PERCENT / size >= FREE_PERCENT
                         ? SiteFinding.good(node, "disk", text)

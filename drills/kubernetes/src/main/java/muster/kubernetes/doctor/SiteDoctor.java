@@ -164,7 +164,7 @@ public final class SiteDoctor {
                     "no node has node-role.kubernetes.io/control-plane",
                     "kubectl get nodes --show-labels"));
         } else if (well) {
-            findings.add(SiteFinding.good(API, "labels", "each server and each member can be told by them"));
+            findings.add(SiteFinding.good(API, "labels", "they identify each server and each member"));
         }
     }
 

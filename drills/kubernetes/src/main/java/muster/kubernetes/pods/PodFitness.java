@@ -75,7 +75,7 @@ public final class PodFitness {
                             primary.member(),
                             own.id(),
                             its.id()),
-                    "make its data anew: delete its claim and its pod");
+                    "rebuild it: delete its claim and its pod");
         }
         if (own.role() == StatusSample.Role.LEADER) {
             return;

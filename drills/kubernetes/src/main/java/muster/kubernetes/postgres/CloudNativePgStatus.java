@@ -44,7 +44,7 @@ record CloudNativePgStatus(GenericKubernetesResource cluster) {
         LoginSecret login = login();
         if (login == null) {
             words.add(
-                    "superuser: no password (spec.enableSuperuserAccess); who asks servers wants login, replication and pg_monitor, as a role of spec.managed.roles may have");
+                    "superuser: no password (spec.enableSuperuserAccess); status queries need login, replication and pg_monitor, as a role of spec.managed.roles may have");
         }
         return new ManagerStatus(currentPrimary(), words, findings(), List.of(), login);
     }

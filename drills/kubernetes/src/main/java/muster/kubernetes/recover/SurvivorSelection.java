@@ -83,7 +83,8 @@ public final class SurvivorSelection {
                             ErrorMessage.of(
                                     "server-unreachable", "%s may still run: %s", account.node(), account.closed()),
                             Suggestion.of(
-                                    "let it be reached, or switch it off for good and say: --lost %s", account.node()));
+                                    "make it reachable, or switch it off permanently and add: --lost %s",
+                                    account.node()));
                 });
     }
 
@@ -100,7 +101,7 @@ public final class SurvivorSelection {
                             "cannot read the last raft index of %s, so that the server with the newest data is unknown",
                             silent),
                     Suggestion.of(
-                            "ssh %s systemctl start k3s, wait a minute, and start again; or name the one to go on with: --survivor NODE",
+                            "ssh %s systemctl start k3s, wait a minute, and start again; or name the one to keep: --survivor NODE",
                             silent.replaceAll(",.*", "")));
         }
     }
@@ -112,7 +113,7 @@ public final class SurvivorSelection {
         }
         throw new UserException(
                 ErrorMessage.of("no-etcd-data", "no server of %s has any etcd data: no server can be recovered", site),
-                "restore a snapshot on the server where it lies: --snapshot FILE --survivor NODE");
+                "restore a snapshot on the server that has it: --snapshot FILE --survivor NODE");
     }
 
     private MemberReport named(String wanted) {
@@ -159,7 +160,7 @@ public final class SurvivorSelection {
                             survivor.node(),
                             survivor.taken()),
                     Suggestion.of(
-                            "go on there; or, if it was given up: ssh %s rm /var/lib/muster/recovery",
+                            "continue it there; or, if it was abandoned: ssh %s rm /var/lib/muster/recovery",
                             survivor.node()));
         }
         long needed = survivor.databaseBytes() + survivor.snapshotBytes() + MARGIN_BYTES;

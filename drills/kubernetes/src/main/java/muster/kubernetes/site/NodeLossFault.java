@@ -85,13 +85,13 @@ final class NodeLossFault {
                             pod.name(),
                             fault,
                             pod.node()),
-                    "enter the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+                    "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
         }
         SiteServer server = servers.stream()
                 .filter(each -> each.node().equals(pod.node()))
                 .findFirst()
                 .orElseThrow(() -> ServerSite.unable(
-                        "%s: %s has no etcd member, so that it shares its fate with none: %s is for a K3s server"
+                        "%s: %s has no etcd member, so no member fails with it: %s is for a K3s server"
                                 .formatted(pod.name(), pod.node(), fault)));
         Quorum left = new Quorum(servers.size(), servers.size() - 1);
         if (!left.held()) {

@@ -36,7 +36,7 @@ abstract class PodsSite extends NodeSite {
     @Override
     public final Optional<String> latencyCaveat() {
         return Optional.of(
-                "each server is asked through a tunnel of ssh by its own node, by which a question takes %.1f ms; behind it a refused connection shows as one that breaks off"
+                "each server is asked through an SSH tunnel to its node, in which a query takes %.1f ms; behind it a refused connection shows as one that breaks off"
                         .formatted(question.toNanos() / 1e6));
     }
 }

@@ -101,7 +101,7 @@ final class ServerFaults {
             case ResolvedFault.PowerCut _ -> scripts(member, "unplug", "unplugged", "return", "returned");
             case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ ->
                 throw ServerSite.unable(
-                        "%s: %s takes a node for the sake of the PostgreSQL pod on it; of a server by itself, kill, isolate and power-cut are known"
+                        "%s: %s targets the node of a PostgreSQL pod; for a server alone, use kill, isolate or power-cut"
                                 .formatted(member.name(), id(fault)));
             case ResolvedFault.Switchover _ ->
                 throw ServerSite.unable(
@@ -121,7 +121,7 @@ final class ServerFaults {
             case K3S -> quota.fill(server(member));
             case ETCD ->
                 throw ServerSite.unable(
-                        "%s: quota-full is known on a K3s server and in the lab".formatted(member.name()));
+                        "%s: quota-full is supported only on K3s servers and in the lab".formatted(member.name()));
         };
     }
 
@@ -130,7 +130,7 @@ final class ServerFaults {
             case K3S -> disk.fill(server(member));
             case ETCD ->
                 throw ServerSite.unable(
-                        "%s: what else lies on the disk of its database is not known here, and would be full too"
+                        "%s: other data may share the disk of its database, and would run out of space too"
                                 .formatted(member.name()));
         };
     }
@@ -139,8 +139,9 @@ final class ServerFaults {
         return switch (unit.kind()) {
             case K3S -> this.member.lose(server(member));
             case ETCD ->
-                throw ServerSite.unable("%s: taking a server's data away is known on a K3s server and in the lab"
-                        .formatted(member.name()));
+                throw ServerSite.unable(
+                        "%s: taking a server's data away is supported only on K3s servers and in the lab"
+                                .formatted(member.name()));
         };
     }
 

@@ -138,7 +138,7 @@ public final class ServerSite extends NodeSite {
 
     private static UserException unknown(ResolvedAction action, String word) {
         return unable(
-                "%s: %s is known in the lab only".formatted(action.member().name(), word));
+                "%s: %s is supported only in the lab".formatted(action.member().name(), word));
     }
 
     @Override
@@ -166,9 +166,8 @@ public final class ServerSite extends NodeSite {
     }
 
     static UserException noDisk(Member member) {
-        return unable(
-                "%s: losing a disk for good, and the way back from it, are known on the servers of a K3s cluster only"
-                        .formatted(member.name()));
+        return unable("%s: the permanent loss of a disk and its recovery are supported only on K3s servers"
+                .formatted(member.name()));
     }
 
     /** The node agent is accessed through the node's kubelet, which is part of the K3s server process. */
@@ -199,7 +198,7 @@ public final class ServerSite extends NodeSite {
                             "%s: %s stops the kubelet too, and with it access to the node agent, so the node could not be recovered until then",
                             fault.member().name(),
                             ServerFaults.id(fault)),
-                    "enter the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+                    "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
         }
     }
 

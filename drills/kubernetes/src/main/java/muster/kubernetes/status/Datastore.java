@@ -71,7 +71,7 @@ public record Datastore(Kind kind, String description) {
                 kind,
                 switch (kind) {
                     case EMBEDDED_ETCD ->
-                        "embedded etcd, a member in each server: the etcd drills apply, and a server that goes takes its member along";
+                        "embedded etcd, a member in each server: the etcd drills apply, and a member fails with its server";
                     case SQLITE ->
                         "SQLite, one file on the only server: there is nothing to elect and nothing to fail over to, so etcd drills do not apply. "
                                 + "What applies: stopping the server and watching the pods go on; K3s turns it into etcd by cluster-init";
@@ -79,14 +79,14 @@ public record Datastore(Kind kind, String description) {
                         "PostgreSQL outside the cluster. " + NO_QUORUM
                                 + "What applies is its own failover: muster status --servers postgresql://HOST/DATABASE";
                     case EXTERNAL_MYSQL ->
-                        "MySQL or MariaDB outside the cluster. " + NO_QUORUM + "Muster does not speak its language";
+                        "MySQL or MariaDB outside the cluster. " + NO_QUORUM + "Muster does not support it";
                     case EXTERNAL_ETCD ->
                         "etcd outside the cluster: the servers hold no member, so faults on them do not reach it. "
-                                + "It can be looked at: muster status --endpoints https://HOST:2379";
+                                + "To inspect it: muster status --endpoints https://HOST:2379";
                     case EXTERNAL -> "a database outside the cluster. " + NO_QUORUM;
                     case NOT_ETCD ->
                         "not embedded etcd, since no node has the role etcd: SQLite, or a database outside. "
-                                + "Which one, a server's files tell (--ssh, --agent). Etcd drills do not apply";
+                                + "A server's files show which one (--ssh, --agent). Etcd drills do not apply";
                     case UNKNOWN -> "not seen: neither an API server nor a server's files could be read";
                 });
     }

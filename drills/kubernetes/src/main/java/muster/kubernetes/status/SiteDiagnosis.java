@@ -174,8 +174,8 @@ public final class SiteDiagnosis {
         if (!snapshot.entered()) {
             unseen.add(
                     members
-                            ? "etcd members: they want a client certificate, which lies on the servers, and there is no way there (--ssh, --agent)"
-                            : "the servers' own files: there is no way there (--ssh, --agent)");
+                            ? "etcd members: they require a client certificate from the servers, and no node access is configured (--ssh, --agent)"
+                            : "the servers' own files: no node access is configured (--ssh, --agent)");
             return;
         }
         if (members && etcd == null) {

@@ -169,7 +169,7 @@ config_without_server() {
 await_reset() {
     give_up=$(($(uptime_seconds) + 180))
     while main_process && [ -n "$pid" ]; do
-        [ "$(uptime_seconds)" -lt "$give_up" ] || fail "the reset has not come to its end after 180 s: $(last_words)"
+        [ "$(uptime_seconds)" -lt "$give_up" ] || fail "the reset has not finished after 180 s: $(last_words)"
         sleep 0.3
     done
     closing=$(journalctl --unit=k3s --after-cursor="$(cat "$reset_began")" --output=cat --no-pager |

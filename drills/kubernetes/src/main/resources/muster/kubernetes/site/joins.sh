@@ -23,7 +23,7 @@ url=$({
     } | sed -n "s/.*K3S_URL=[\"']\{0,1\}\(https:[^\"' ]*\).*/\1/p; s/.*\(--server\|-s\)[= \"']*\(https:[^\"' ;]*\).*/\2/p"
 } | tail -n 1)
 if [ -z "$url" ]; then
-    echo "$node: without its data it would found a cluster of its own: its settings name no server to join"
+    echo "$node: without its data it would start a new cluster: its settings name no server to join"
     exit 5
 fi
 place=${url#https://}

@@ -69,7 +69,7 @@ if [ "$verb" = check ]; then
     bytes=$(quota)
     used=$(number_of dbSize "$(ask_member maintenance/status '{}')")
     if [ -z "$bytes" ] || [ -z "$used" ]; then
-        echo "etcd on $name does not tell its quota"
+        echo "etcd on $name does not report its quota"
         exit 1
     fi
     room=$((bytes - used))

@@ -85,7 +85,7 @@ ask() {
     timeout "$1" bash -c 'exec 3<>"/dev/tcp/$0" || exit
         printf "GET /health HTTP/1.0\r\n\r\n" >&3
         IFS= read -r said <&3
-        printf %s "${said:-HTTP hung up on, for want of TLS}"' "$health" 2>&1 | tr -d '\r'
+        printf %s "${said:-the server closed the HTTP connection, because it requires TLS}"' "$health" 2>&1 | tr -d '\r'
 }
 
 last_words() {
@@ -136,10 +136,10 @@ serve() {
     if await_listening 15; then return 0; fi
     systemctl restart --no-block "$service"
     if await_listening 20; then
-        echo "$name: neither API server nor kubelet came: $service was started anew, and they listen"
+        echo "$name: neither API server nor kubelet came: $service was restarted, and they listen"
         return 0
     fi
-    echo "$name: $service was started anew, and neither its API server nor its kubelet listens: $(last_words)" >&2
+    echo "$name: $service was restarted, and neither its API server nor its kubelet listens: $(last_words)" >&2
     exit 1
 }
 

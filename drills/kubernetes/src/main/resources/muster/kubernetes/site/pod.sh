@@ -55,7 +55,7 @@ require_first_process() {
 # if K3s has another data directory.
 find_container() {
     if [ "$(sed -n 's/^Uid:[[:space:]]*[0-9]*[[:space:]]*\([0-9]*\).*/\1/p' "/proc/$first/status")" = 0 ]; then
-        echo "$name: its container runs as root, as which nothing is started there: set runAsNonRoot and runAsUser for it" >&2
+        echo "$name: its container runs as root, and Muster starts nothing as root there: set runAsNonRoot and runAsUser for it" >&2
         exit 1
     fi
     state=$(grep -lE "\"init_process_pid\":${first}[,}]" /run/containerd/runc/*/*/state.json /run/k3s/containerd/runc/*/*/state.json 2>/dev/null |

@@ -157,7 +157,7 @@ final class PodRightsTest {
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err())
-                .isEqualTo("postgres-0: its container runs as root, as which nothing is started there: "
+                .isEqualTo("postgres-0: its container runs as root, and Muster starts nothing as root there: "
                         + "set runAsNonRoot and runAsUser for it\n");
     }
 }

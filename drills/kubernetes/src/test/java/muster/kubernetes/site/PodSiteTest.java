@@ -150,7 +150,7 @@ class PodSiteTest {
         assertThat(site.latencyCaveat())
                 .hasValueSatisfying(doubt -> assertThat(doubt)
                         .contains(
-                                "a tunnel of ssh by its own node",
+                                "an SSH tunnel to its node",
                                 "1.3 ms",
                                 "a refused connection shows as one that breaks off"));
     }

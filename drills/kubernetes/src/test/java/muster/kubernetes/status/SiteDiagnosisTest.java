@@ -132,7 +132,7 @@ final class SiteDiagnosisTest {
         assertThat(status.notChecked())
                 .singleElement()
                 .asString()
-                .startsWith("etcd members: they want a client certificate");
+                .startsWith("etcd members: they require a client certificate");
         assertThat(status.tolerance())
                 .startsWith("not known: 3 nodes have the role etcd")
                 .contains("who is a member, not who is alive");

@@ -78,7 +78,7 @@ final class ClusterReadiness {
                                 server.name(),
                                 result.describe(),
                                 console),
-                        "see whether the machine is overloaded or its disk is full, then the same again");
+                        "check whether the machine is overloaded or its disk is full, then repeat this command");
             }
             Thread.sleep(PAUSE);
             result = access.run(server, "true", ASK);
@@ -125,11 +125,11 @@ final class ClusterReadiness {
         return new UserException(
                 ErrorMessage.of(
                         "lab-not-started",
-                        "K3s %s; %s said last: %s",
+                        "K3s %s; the last message of %s: %s",
                         what,
                         server.name(),
                         text.isEmpty() ? "nothing" : text),
-                "see whether the k3s program is one for this machine, and whether it has memory left");
+                "check whether the k3s program is one for this machine, and whether it has memory left");
     }
 
     /**

@@ -54,7 +54,7 @@ final class DiskSpaceCheck {
                         remedy);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the room of %s cannot be told".formatted(there), e);
+            throw new UncheckedIOException("cannot read the free space of %s".formatted(there), e);
         }
     }
 

@@ -98,8 +98,8 @@ final class NspawnMachines {
         return new UserException(
                 ErrorMessage.of("lab-not-started", "the K3s servers were not started: %s", why),
                 why.startsWith("debootstrap")
-                        ? "see whether this machine reaches deb.debian.org, then the same again"
-                        : "mend that, then the same again");
+                        ? "check whether this machine reaches deb.debian.org, then repeat this command"
+                        : "correct that, then repeat this command");
     }
 
     /** Returns the lab's first process. All machines end with it. */

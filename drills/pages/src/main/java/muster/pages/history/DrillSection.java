@@ -93,7 +93,7 @@ record DrillSection(
                     .formatted(Quantities.count(drill.runs().size(), "run"));
         }
         if (compared.isEmpty()) {
-            return "%s of %s. None was whole, so there is nothing to compare."
+            return "%s of %s. None was complete, so there is nothing to compare."
                     .formatted(Quantities.count(drill.runs().size(), "run"), drill.drill());
         }
         int left = drill.runs().size() - compared.size();
@@ -105,7 +105,7 @@ record DrillSection(
                         compared.getFirst().conditions(),
                         left == 0
                                 ? ""
-                                : "; %d not, because they were not whole or had other conditions".formatted(left));
+                                : "; %d not, because they were incomplete or had other conditions".formatted(left));
     }
 
     private static Figure figure(String id, Indicator indicator, DrillHistory drill) {

@@ -43,7 +43,7 @@ record HistoryView(
             "A figure is an interval: the true value lies within it. A bar without an upper end was not over when the run ended.",
             "The %d newest runs are compared with all earlier ones by a one-sided, exact Mann-Whitney U test. Runs whose intervals overlap count as equal."
                     .formatted(Trend.NEWEST),
-            "Only whole runs are compared, and only under the conditions of the newest one: the same number of members and the same timers. The servers' version may differ, because an upgrade is a common cause of a regression.",
+            "Only complete runs are compared, and only under the conditions of the newest one: the same number of members and the same timers. The servers' version may differ, because an upgrade is a common cause of a regression.",
             "A regression is flagged if chance alone would give such a result at most once in %d tests. So about one in %d figures is flagged although nothing changed: repeat the drill before you act."
                     .formatted(Trend.FALSE_ALARM_ONE_IN, Trend.FALSE_ALARM_ONE_IN),
             "\"No regression found\" is not a pass: a small change needs more runs to show.");

@@ -41,7 +41,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         long steps = report.evidence().stepsBeginNanos();
         long from = steps > Long.MIN_VALUE ? steps : beginNanos(report);
         long to = Math.max(findings.endNanos(), from + SHORTEST_NANOS);
-        return new Picture(report, "The run from its begin to its end", from, to);
+        return new Picture(report, "The run from start to end", from, to);
     }
 
     private static long beginNanos(Report report) {
@@ -194,9 +194,9 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
 
     private String description() {
         String lanes = PictureFrame.rows(report).stream().map(Picture::parts).collect(Collectors.joining("; "));
-        return "Three panels on one time axis that counts from %s. Parts played: %s. Beneath: the latency of %d calls on a logarithmic axis, and acknowledged writes per second. The tables that follow hold the same figures."
+        return "Three panels on one time axis that counts from %s. Roles: %s. Beneath: the latency of %d calls on a logarithmic axis, and acknowledged writes per second. The tables that follow hold the same figures."
                 .formatted(
-                        report.findings().fault() == null ? "the begin of the run" : "the injection",
+                        report.findings().fault() == null ? "the start of the run" : "the injection",
                         lanes.isEmpty() ? "no member was asked" : lanes,
                         report.evidence().stepCalls().size());
     }

@@ -35,7 +35,7 @@ public record ComparisonView(
 
     private static final List<String> READING = List.of(
             "Each figure is the median over the runs that are named under its table, with the shortest and the longest in brackets.",
-            "The time without an acknowledged write is what clients lived through, measured from outside on one clock.",
+            "The time without an acknowledged write is what clients experienced, measured from outside on one clock.",
             "A replica of PostgreSQL is not promoted by PostgreSQL: the time until the order is the operator's, or the time that a"
                     + " tool takes to detect the failure. The drill waits instead; that time is not a property of the store.",
             "Two leaders at once are no loss by themselves: in raft the old one can no longer commit. In PostgreSQL both accept writes.",
@@ -123,7 +123,7 @@ public record ComparisonView(
                 .toList();
         List<String> left = Stream.of(round.left(), round.right())
                 .filter(side -> side.left() > 0)
-                .map(side -> "%s of %s left out: of other versions or timers than the newest one, or not whole."
+                .map(side -> "%s of %s left out: of other versions or timers than the newest one, or incomplete."
                         .formatted(Quantities.count(side.left(), "run"), side.drill()))
                 .toList();
         return new Round(
@@ -160,7 +160,7 @@ public record ComparisonView(
     private static String timers(ScenarioCost side) {
         Timers timers = side.timers();
         if (timers == null) {
-            return side.measured() ? "nobody elects" : NONE;
+            return side.measured() ? "no elections" : NONE;
         }
         return "%d/%d ms"
                 .formatted(timers.heartbeat().toMillis(), timers.election().toMillis());

@@ -61,16 +61,17 @@ final class JournalSection {
             case Event.FaultDisarmed fault ->
                 new Fact("fault %d disarmed".formatted(fault.injection()), fault.evidence());
             case Event.FaultClosed fault ->
-                new Fact("fault %d struck".formatted(fault.injection()), "its line in the ledger is closed");
+                new Fact("fault %d closed".formatted(fault.injection()), "its line in the ledger is closed");
             case Event.RecoveryFailed node ->
                 new Fact(
                         "NODE NOT CLEAN, fault %d".formatted(node.injection()),
-                        "%s. To heal it by hand: %s".formatted(node.evidence(), node.remedy()));
+                        "%s. To revert it by hand: %s".formatted(node.evidence(), node.remedy()));
             case Event.ActionStarted action ->
                 new Fact("%s of %s ordered".formatted(action.action(), action.member()), action.command());
             case Event.ActionCompleted action ->
-                new Fact("act of step %s done".formatted(action.step()), action.evidence());
-            case Event.ActionFailed action -> new Fact("act of step %s failed".formatted(action.step()), action.why());
+                new Fact("action of step %s done".formatted(action.step()), action.evidence());
+            case Event.ActionFailed action ->
+                new Fact("action of step %s failed".formatted(action.step()), action.why());
             case Event.ActionIncomplete action ->
                 new Fact(
                         "ACT HALF DONE, step %s".formatted(action.step()),
@@ -79,7 +80,7 @@ final class JournalSection {
             case Event.RedundancyMissed missed -> new Fact("no full redundancy", missed.text());
             case Event.PausesMeasured pauseMonitor ->
                 new Fact(
-                        "our own stalls",
+                        "Muster's pauses",
                         "p99 %s of %s measurements"
                                 .formatted(
                                         Quantities.length(pauseMonitor.p99Nanos()),
@@ -92,11 +93,11 @@ final class JournalSection {
             case Event.ReadBack back ->
                 new Fact(
                         "writes read back",
-                        "%s stand in the store; %s".formatted(Quantities.grouped(back.found()), back.text()));
+                        "%s are in the store; %s".formatted(Quantities.grouped(back.found()), back.text()));
             case Event.Salvaged salvaged ->
                 new Fact(
                         "salvaged from " + salvaged.member(),
-                        "%s that stood there alone, to %s"
+                        "%s that existed only there, to %s"
                                 .formatted(Quantities.count(salvaged.writes().size(), "write"), salvaged.file()));
             case Event.WorkloadRemoved removed ->
                 new Fact(
@@ -108,7 +109,7 @@ final class JournalSection {
             case Event.SecondaryReadBack back ->
                 new Fact(
                         "%s read back".formatted(back.store()),
-                        "%s stand in it; %s not sent"
+                        "%s are in it; %s not sent"
                                 .formatted(
                                         Quantities.count(back.found(), "write"),
                                         Quantities.count(back.shed(), "call")));
@@ -120,7 +121,7 @@ final class JournalSection {
             case Event.ClusterStateChanged seen ->
                 new Fact(seen.what(), "%s, was %s".formatted(seen.now(), seen.before()));
             case Event.Interrupted interrupted -> new Fact("interrupted", "by signal " + interrupted.signal());
-            case Event.RunFailed failed -> new Fact("could not go on", failed.why());
+            case Event.RunFailed failed -> new Fact("could not continue", failed.why());
             case Event.RunEnded ended -> new Fact("run ends", "");
         };
     }

@@ -32,7 +32,7 @@ final class LatencySection {
         }
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(new PageBlock.Paragraph(
-                "From the last acknowledgement before to the first one after, widened by our own stalls at both ends."
+                "From the last acknowledgement before to the first one after, widened by Muster's own pauses at both ends."
                         + " Reads and writes apart; a client or endpoint may wait longer than all of them together."));
         blocks.add(new PageBlock.Shown(gaps("Over all", "all")));
         PageTable endpoints = gaps("For each endpoint", "endpoint");
@@ -92,7 +92,7 @@ final class LatencySection {
         String doubt = findings.facts().latencyCaveat();
         if (doubt != null) {
             blocks.add(new PageBlock.Paragraph(
-                    "Not valid as latencies: %s. Gaps without a leader are made of timers, not of writes to a disk, and stand."
+                    "Not valid as latencies: %s. Gaps without a leader depend on timers, not on the disk, and remain valid."
                             .formatted(doubt)));
         }
         PageTable.Builder table = new PageTable.Builder(

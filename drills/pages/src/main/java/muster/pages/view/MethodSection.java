@@ -24,7 +24,7 @@ final class MethodSection {
             "history.jsonl", "every call of the workload, with both ends of its interval",
             "journal.jsonl", "every event of the run, in order",
             "plan.json", "the plan: targets, arithmetic, prediction, every command",
-            "views.jsonl", "what each member said of itself, each time it was asked"));
+            "views.jsonl", "every status sample of each member"));
 
     private final Report report;
     private final Attachments attachments;
@@ -40,10 +40,10 @@ final class MethodSection {
         sections.add(new Section(
                 "chronicle", "What happened, in order", List.of(new PageBlock.Folded(JournalSection.of(report)))));
         if (!advice().isEmpty()) {
-            sections.add(new Section("runbook", "When it happens unasked", advice()));
+            sections.add(new Section("runbook", "In a real incident", advice()));
         }
         sections.add(new Section("run", "What was run", run()));
-        sections.add(new Section("files", "Where the raw files lie", files()));
+        sections.add(new Section("files", "Raw files", files()));
         return sections;
     }
 
@@ -72,9 +72,9 @@ final class MethodSection {
                 instrument.writeSpacingNanos() > 0 ? Quantities.length(instrument.writeSpacingNanos()) : "not measured",
                 "time between two writes that were due, on average: a shorter gap cannot be seen");
         table.row(
-                "our worst stall",
+                "Muster's longest pause",
                 measured(instrument.worstStallNanos()),
-                "the longest time by which our own process ran late; an interval is widened by those at its ends");
+                "the longest time by which Muster's process ran late; an interval is widened by those at its ends");
         table.row(
                 "our stall, p99",
                 measured(instrument.p99StallNanos()),
@@ -137,10 +137,10 @@ final class MethodSection {
             String store = secondary.store();
             links.add(new PageBlock.Link("history-%s.jsonl".formatted(store), "every call to %s".formatted(store)));
             links.add(new PageBlock.Link(
-                    "views-%s.jsonl".formatted(store), "what each member of %s said of itself".formatted(store)));
+                    "views-%s.jsonl".formatted(store), "every status sample of each member of %s".formatted(store)));
         }
         if (links.isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("None of them lies there now."));
+            blocks.add(new PageBlock.Paragraph("None of them exists now."));
         } else {
             blocks.add(new PageBlock.Linked(links));
         }

@@ -29,7 +29,7 @@ final class PictureTables {
     static PageTable stretches(Report report) {
         Findings findings = report.findings();
         PageTable.Builder table = new PageTable.Builder(
-                "Each member's part over time",
+                "Each member's role over time",
                 Column.describe("Member"),
                 Column.describe("Part"),
                 Column.figures("Term"),

@@ -20,9 +20,9 @@ public record RunOutcome(String description, String css, String mark) {
                         : new RunOutcome("all holds", "holds", mark("holds"));
             case 1 -> new RunOutcome("something is broken", "broken", mark("broken"));
             case 2 -> new RunOutcome("something is undecided", "undecided", mark("undecided"));
-            case 3 -> new RunOutcome("the run could not go on", "undecided", mark("undecided"));
-            case 4 -> new RunOutcome("something is left unhealed", "broken", mark("broken"));
-            case 129, 130, 143 -> new RunOutcome("interrupted, and healed", "undecided", mark("undecided"));
+            case 3 -> new RunOutcome("the run could not continue", "undecided", mark("undecided"));
+            case 4 -> new RunOutcome("a fault is still open", "broken", mark("broken"));
+            case 129, 130, 143 -> new RunOutcome("interrupted, and recovered", "undecided", mark("undecided"));
             default -> new RunOutcome("ended by a defect", "broken", mark("broken"));
         };
     }

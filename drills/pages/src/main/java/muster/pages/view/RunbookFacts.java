@@ -42,7 +42,7 @@ public final class RunbookFacts {
                         new Fact("Without reads", gap("reads")),
                         new Fact("Longest call", longest()),
                         new Fact(
-                                "Writes that clients were left in doubt about",
+                                "Writes with an unknown outcome",
                                 Quantities.grouped(findings.accounts().unknown())),
                         new Fact("Acknowledged writes lost", lost()),
                         new Fact("Foretold", findings.prediction().predicted()),
@@ -176,7 +176,7 @@ public final class RunbookFacts {
             return "%s of %s was never injected.".formatted(fault.fault(), fault.member());
         }
         if (fault.recovered() == null) {
-            return "%s of %s was NOT healed by the run.".formatted(fault.fault(), fault.member());
+            return "%s of %s was NOT recovered by the run.".formatted(fault.fault(), fault.member());
         }
         return "The drill undid %s of %s %s after the injection; its node was %s."
                 .formatted(

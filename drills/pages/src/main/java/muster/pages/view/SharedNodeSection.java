@@ -37,7 +37,7 @@ final class SharedNodeSection {
         }
         return List.of(
                 new PageBlock.Paragraph(
-                        "Counted from the injection, by one clock. Where two figures stand, it happened not before the"
+                        "Counted from the injection, by one clock. Where there are two figures, it happened not before the"
                                 + " first and not after the second."),
                 new PageBlock.Shown(table.build()));
     }
@@ -99,7 +99,7 @@ final class SharedNodeSection {
         if (gap.kind().equals("writes")) {
             return "writes";
         }
-        return secondary.store().equals("k3s-pods") ? "answers of the pod on it" : "reads of what it has";
+        return secondary.store().equals("k3s-pods") ? "answers of the pod on it" : "local reads";
     }
 
     private static String length(Gap gap) {

@@ -37,21 +37,21 @@ final class WriteSection {
         PageTable.Builder table = new PageTable.Builder(
                 "", Column.describe("Account"), Column.figures("Writes"), Column.describe("Meaning"));
         entry(table, "attempted", accounts.attempted(), "were sent");
-        entry(table, "acknowledged", accounts.acknowledged(), "said yes to in time");
+        entry(table, "acknowledged", accounts.acknowledged(), "acknowledged in time");
         entry(
                 table,
                 "acknowledged late",
                 accounts.acknowledgedLate(),
-                "said yes to after the client had stopped waiting");
+                "acknowledged after the client had stopped waiting");
         if (accounts.acknowledgedLocally() > 0) {
             entry(
                     table,
                     "acknowledged locally",
                     accounts.acknowledgedLocally(),
-                    "said yes to, with the warning that no standby confirmed it");
+                    "acknowledged, with the warning that no standby confirmed it");
         }
         entry(table, "refused", accounts.refused(), "surely not applied");
-        entry(table, "unknown", accounts.unknown(), "perhaps applied: the client was never told");
+        entry(table, "unknown", accounts.unknown(), "perhaps applied: the client got no answer");
         if (!accounts.readBack()) {
             return List.of(
                     new PageBlock.Shown(table.build()),
@@ -70,7 +70,7 @@ final class WriteSection {
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(new PageBlock.Shown(table.build()));
         if (!accounts.salvages().isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("What stood on the losing side alone was salvaged to %s."
+            blocks.add(new PageBlock.Paragraph("What existed only on the losing side was salvaged to %s."
                     .formatted(String.join(", ", accounts.salvages()))));
         }
         if (!accounts.missing().isEmpty()) {
@@ -113,7 +113,7 @@ final class WriteSection {
     private List<PageBlock> violation(List<Judged> broken) {
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(
-                new PageBlock.Paragraph("Moments in the lists count from the begin of the run; the injection is at %s."
+                new PageBlock.Paragraph("Moments in the lists count from the start of the run; the injection is at %s."
                         .formatted(Quantities.moment(findings.zeroNanos()))));
         for (Judged judged : broken) {
             blocks.add(new PageBlock.Paragraph(

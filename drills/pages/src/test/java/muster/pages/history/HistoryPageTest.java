@@ -144,7 +144,7 @@ class HistoryPageTest {
         Document read = Dom.parse(Files.readString(page));
         requireSelfContained(read);
         assertThat(read.getDocumentElement().getTextContent())
-                .contains("something is left unhealed", "interrupted, and healed", "<script>alert(1)</script>");
+                .contains("a fault is still open", "interrupted, and recovered", "<script>alert(1)</script>");
         for (Element link : Dom.all(read, "a")) {
             String href = link.getAttribute("href");
             assertThat(href.startsWith("#") || Files.exists(folder.resolve(href)))

@@ -61,7 +61,7 @@ final class PastRuns {
                 run.ended(),
                 run.sentence(),
                 measurements,
-                exit > PastRun.LAST_JUDGED_EXIT ? "the run could not go on" : null,
+                exit > PastRun.LAST_JUDGED_EXIT ? "the run could not continue" : null,
                 run.files());
     }
 

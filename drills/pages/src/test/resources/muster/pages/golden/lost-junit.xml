@@ -40,7 +40,7 @@ and 277 more, with the numbers 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 3
   <testcase name="fault-effective" classname="muster.etcd-leader-kill" time="0">
   </testcase>
   <testcase name="redundancy-returns" classname="muster.etcd-leader-kill" time="0">
-    <error type="undecided" message="redundancy-returns: not measured; allowed: within the time that the drill waits">The run never got as far as to wait for it.</error>
+    <error type="undecided" message="redundancy-returns: not measured; allowed: within the time that the drill waits">The run ended before it waited for redundancy.</error>
   </testcase>
   <testcase name="everything-healed" classname="muster.etcd-leader-kill" time="0">
   </testcase>

@@ -57,7 +57,7 @@ final class Preconditions {
             throw winner.connector().explain(e);
         }
         checked.add(new Precondition(
-                loser.name() + " is stopped", State.WILL_HOLD, "it is stopped in order before its data is touched"));
+                loser.name() + " is stopped", State.WILL_HOLD, "it is shut down cleanly before its data is touched"));
         return checked;
     }
 

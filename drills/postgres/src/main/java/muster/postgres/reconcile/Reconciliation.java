@@ -238,7 +238,7 @@ public final class Reconciliation {
                                 : "; %s touched %d of them as well".formatted(report.winner(), report.conflicts()),
                         report.acknowledged() == 0
                                 ? ""
-                                : "; clients had been told of %d that they are safe".formatted(report.acknowledged()),
+                                : "; %d were acknowledged to clients".formatted(report.acknowledged()),
                         report.lost().isEmpty()
                                 ? ""
                                 : "; NOT in it: "

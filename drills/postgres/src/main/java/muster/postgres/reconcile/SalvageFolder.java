@@ -70,12 +70,12 @@ final class SalvageFolder {
                 if (!DurableFile.sumOf(path).equals(file.sha256())) {
                     throw new UserException(
                             ErrorMessage.of("file-changed", "%s was changed after it was written", path),
-                            "put it back, or delete the folder and salvage anew");
+                            "put it back, or delete the folder and repeat the salvage");
                 }
             } catch (IOException e) {
                 throw new UserException(
                         ErrorMessage.of("file-unreadable", "%s cannot be read: %s", path, e),
-                        "put it back, or delete the folder and salvage anew",
+                        "put it back, or delete the folder and repeat the salvage",
                         e);
             }
         }

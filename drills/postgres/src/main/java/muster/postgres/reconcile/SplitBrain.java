@@ -181,7 +181,7 @@ public final class SplitBrain {
                                 here.name(),
                                 there.name(),
                                 here.state().ancestry().timeline()),
-                        "save what you need from one of them by pg_dump, then make it anew by pg_basebackup"));
+                        "save what you need from one of them by pg_dump, then rebuild it with pg_basebackup"));
         return new ServerPair(here, there, fork);
     }
 
@@ -198,7 +198,7 @@ public final class SplitBrain {
                                 other.name(),
                                 first.systemIdentifier(),
                                 other.systemIdentifier()),
-                        "name only servers of one cluster; a copy of another one can only be made anew by pg_basebackup");
+                        "name only servers of one cluster; a copy of another one must be rebuilt with pg_basebackup");
             }
             if (first.major() != other.major()) {
                 throw new UserException(

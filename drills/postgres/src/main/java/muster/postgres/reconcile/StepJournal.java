@@ -124,7 +124,7 @@ public final class StepJournal implements AutoCloseable {
         return first(ReconcileEntry.Returning.class).isPresent();
     }
 
-    /** Explains why the loser's data is copied anew from the winner; empty if pg_rewind was the last method tried. */
+    /** Explains why the loser's data is copied again from the winner; empty if pg_rewind was the last method tried. */
     Optional<String> reseedReason() {
         return all(ReconcileEntry.Returning.class).stream()
                 .reduce((_, last) -> last)

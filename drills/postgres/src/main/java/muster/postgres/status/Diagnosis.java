@@ -144,8 +144,7 @@ final class Diagnosis {
                                                                                 .written()
                                                                         - at.lsn())))
                                                 .collect(Collectors.joining(" and "))))
-                        .orElseGet(() ->
-                                "%s both take writes; their histories do not tell where they parted".formatted(who)),
+                        .orElseGet(() -> "%s both take writes; their timeline histories show no fork".formatted(who)),
                 commands.reconcile().orElseGet(() -> fence(primaries)));
         fork.ifPresent(at -> {
             checkRewind(primaries.getFirst(), primaries.getLast(), at);

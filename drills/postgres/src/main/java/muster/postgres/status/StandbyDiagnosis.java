@@ -117,7 +117,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         if (replay.paused()) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_PAUSED,
-                    "%s was told not to replay: its reads grow old, %s behind what it received"
+                    "%s has paused its replay: its reads become stale, %s behind what it received"
                             .formatted(standby.name(), behind),
                     sql(standby, AdminSql.RESUME_REPLAY));
         } else if (replay.delaySeconds() > 0) {

@@ -120,7 +120,7 @@ public final class HostStatusCollector implements AutoCloseable {
         Units units = units();
         List<String> unseen = new ArrayList<>(units.closed().values());
         if (access == null) {
-            unseen.add("what systemd says on the hosts: there is no way into them (--ssh of muster site add)");
+            unseen.add("what systemd says on the hosts: no SSH access is configured (--ssh of muster site add)");
         }
         StoreStatuses both = new StoreStatusCollector(etcd(units), postgres, List.of()).inspect(deadline);
         List<String> findings = new ArrayList<>();

@@ -72,8 +72,7 @@ public final class PodStatusCollector implements AutoCloseable {
                     status,
                     List.of(),
                     List.of(),
-                    List.of(
-                            "PostgreSQL in pods: the API alone tells of pods; on a node: k3s crictl ps --name postgres"));
+                    List.of("PostgreSQL in pods: only the API lists pods; on a node: k3s crictl ps --name postgres"));
         }
         PodTunnels open = ways(api.server());
         PostgresDiscovery seen = open.inspect(api.now());

@@ -82,12 +82,12 @@ final class HostRefusalTest {
     @Test
     void commonError_isReportedOnceWithTheFlagsOfSiteAdd() {
         assertThatThrownBy(() -> refusal.requireAnswers(
-                        status(false, "its certificate is not of the authority in --cacert", List.of())))
+                        status(false, "its certificate is not signed by the CA in --cacert", List.of())))
                 .asInstanceOf(InstanceOfAssertFactories.type(UserException.class))
                 .satisfies(refused -> {
                     assertThat(refused.getMessage())
                             .endsWith(
-                                    "https://e1:2379, https://e2:2379, https://e3:2379: its certificate is not of the authority in --etcd-cacert");
+                                    "https://e1:2379, https://e2:2379, https://e3:2379: its certificate is not signed by the CA in --etcd-cacert");
                     assertThat(refused.remedy()).contains("--cacert /home/ca.pem endpoint status");
                 });
     }

@@ -13,12 +13,12 @@ enum MetricNames {
     TIME_SINCE_WRITE(
             "muster_time_since_acknowledged_write_seconds",
             "gauge",
-            "Time since any client was told that its write is safe; the maximum is the write outage."),
+            "Time since any client received an acknowledgement of a write; the maximum is the write outage."),
     LONGEST_OUTAGE(
             "muster_longest_write_outage_seconds",
             "gauge",
             "The longest time so far without an acknowledged write, from the first fault on; it never falls during a drill."),
-    MEMBER_ROLE("muster_member_role", "gauge", "1 for the role that a member had, by its own word; 0 for the others."),
+    MEMBER_ROLE("muster_member_role", "gauge", "1 for the role that a member reported; 0 for the others."),
     MEMBER_TERM("muster_member_term", "gauge", "Raft term of an etcd member, timeline of a PostgreSQL server."),
     FAULTS_OPEN(
             "muster_faults_open", "gauge", "Faults that Muster injected and has not proved recovered, by its ledger."),

@@ -91,7 +91,7 @@ public record JournalEvent(Interval at, String source, String text, boolean own)
                     one(
                             at,
                             salvaged.member(),
-                            "%s exported that stood on this server alone"
+                            "%s exported that existed only on this server"
                                     .formatted(writes(salvaged.writes().size())));
                 case Event.SecondaryStarted began -> one(at, OWN, "%s is observed, too".formatted(began.store()));
                 case Event.ClusterStateChanged noticed ->
