@@ -53,7 +53,7 @@ public final class FindingsScreen {
         if (findings.instrument().worstStallNanos() >= 0) {
             add(
                     screen,
-                    "Muster's pause",
+                    "own pauses",
                     "at worst %.1f ms; intervals are widened by those at their ends"
                             .formatted(findings.instrument().worstStallNanos() / 1e6));
         }
