@@ -50,10 +50,14 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
         ScenarioCost etcd = side(Scenario.KILLED, "etcd");
         ScenarioCost postgres = side(Scenario.KILLED, "postgres");
         ScenarioCost partitioned = side(Scenario.ISOLATED, "postgres");
-        String killed =
-                "After the leader was killed, etcd took no write for %s%s. PostgreSQL needed %s from the order to promote to the first"
-                                .formatted(length(etcd.gap()), kept(etcd), length(postgres.afterOrder()))
-                        + " write%s; add the time until somebody gives that order.".formatted(kept(postgres));
+        String killed = (etcd.measured()
+                        ? "After the leader was killed, etcd took no write for %s%s."
+                                .formatted(length(etcd.gap()), kept(etcd))
+                        : "No run has measured the loss of etcd's leader.")
+                + (postgres.measured()
+                        ? " PostgreSQL needed %s from the order to promote to the first write%s; add the time until somebody gives that order."
+                                .formatted(length(postgres.afterOrder()), kept(postgres))
+                        : " No run has measured a PostgreSQL failover.");
         String isolated =
                 " A leader that is cut off from its peers commits nothing in etcd. A primary of PostgreSQL goes on";
         return killed
@@ -90,9 +94,7 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
     }
 
     private static String kept(ScenarioCost side) {
-        if (!side.measured()) {
-            return "";
-        }
+
         return side.lost() == 0
                 ? " and lost nothing"
                 : " and lost %s of %s"

@@ -136,7 +136,7 @@ class StoreComparisonTest {
         assertThat(text.strip().split("\\s+")).hasSizeBetween(240, 340);
         assertThat(text)
                 .contains("etcd took no write for 1.", " and lost nothing")
-                .contains("PostgreSQL needed a time that no run has measured from the order to promote");
+                .contains("No run has measured a PostgreSQL failover.");
         assertThat(answers).extracting(StoreComparison.Answer::question).endsWith("When to pick which");
     }
 
