@@ -18,11 +18,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.netty.handler.ssl.SslContext;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,9 +61,9 @@ final class MemberQuery implements AutoCloseable {
     private final MetricsClient pages;
     private final ConnectionErrors errors;
 
-/** Not gRPC's shared event loop, which outlives its channels: the JVM waits 300 ms at its exit for a thread that is in a system call. */
-private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("etcd-status", true), NioIoHandler.newFactory());
-
+    /** Not gRPC's shared event loop, which outlives its channels: the JVM waits 300 ms at its exit for a thread that is in a system call. */
+    private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("etcd-status", true), NioIoHandler.newFactory());
 
     /** Creates the queries for members that serve their metrics at their client URL. */
     MemberQuery(@Nullable Credentials credentials, MemberNames names) {
@@ -224,12 +224,16 @@ private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(1, new 
     @Override
     public void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);
-pages.close();
-try {
-// The event loop must still fail the calls that are under way.
-for (ManagedChannel channel : channels.values()) { channel.awaitTermination(1, TimeUnit.SECONDS); }
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-var _ = eventLoop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        pages.close();
+        try {
+            // The event loop must still fail the calls that are under way.
+            for (ManagedChannel channel : channels.values()) {
+                channel.awaitTermination(1, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        var _ = eventLoop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
     private <Q, A, R> R ask(
@@ -263,8 +267,10 @@ var _ = eventLoop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
 
     private ManagedChannel open(URI endpoint) {
         NettyChannelBuilder channel = EtcdAddress.of(endpoint)
-                .channel().eventLoopGroup(eventLoop).channelType(NioSocketChannel.class)
-// A proxy of this machine does not lead to the members. etcdctl uses none either.
+                .channel()
+                .eventLoopGroup(eventLoop)
+                .channelType(NioSocketChannel.class)
+                // A proxy of this machine does not lead to the members. etcdctl uses none either.
                 .proxyDetector(_ -> null)
                 .defaultLoadBalancingPolicy(OneEndpointPolicy.NAME)
                 .disableRetry();

@@ -13,7 +13,7 @@ import java.util.function.DoubleConsumer;
  * ordering or values of the key's type, so that comparing them runs no code that a database user defined.
  *
  * @param count the number of groups; a power of two
- * @param differing the groups in which the two servers differ
+ * @param differing the groups in which the two servers differ, or to which both may have written after the fork
  * @param bytes the total size of the rows in these groups on both servers
  */
 record Buckets(int count, BitSet differing, long bytes) {
@@ -34,6 +34,7 @@ record Buckets(int count, BitSet differing, long bytes) {
 
         private final long[] sums;
         private final int[] bytes;
+        private final BitSet written = new BitSet();
 
         Groups(int count) {
             sums = new long[count];
@@ -44,13 +45,12 @@ record Buckets(int count, BitSet differing, long bytes) {
     /**
      * Finds the groups that differ. Reads each server's table once.
      *
-     * @param changes an estimate of the rows that differ
      * @param progress receives how much of the tables is read, from 0 to 1
      */
-    static Buckets differing(
-            ComparedTable table, long changes, Connection here, Connection there, DoubleConsumer progress)
+    static Buckets differing(ComparedTable table, TableWrites here, TableWrites there, DoubleConsumer progress)
             throws SQLException {
-        long size = Math.max(size(table, here), size(table, there));
+        long changes = here.rows() + there.rows();
+        long size = Math.max(size(table, here.connection()), size(table, there.connection()));
         long wanted = Math.clamp(Math.max(size / BYTES_EACH, changes * FOR_EACH_CHANGE), 1, MOST);
         int count = Math.toIntExact(Long.highestOneBit(wanted));
         // Both tables are read at about the same speed.
@@ -59,7 +59,8 @@ record Buckets(int count, BitSet differing, long bytes) {
         BitSet differing = new BitSet(count);
         long bytes = 0;
         for (int i = 0; i < count; i++) {
-            if (groups.here().sums[i] != groups.there().sums[i]) {
+            if (groups.here().sums[i] != groups.there().sums[i]
+                    || (groups.here().written.get(i) && groups.there().written.get(i))) {
                 differing.set(i);
                 bytes += (long) groups.here().bytes[i] + groups.there().bytes[i];
             }
@@ -96,7 +97,7 @@ record Buckets(int count, BitSet differing, long bytes) {
     }
 
     /** Reads one server's table part by part, so that its progress is known. */
-    private record Scan(ComparedTable table, int count, Connection connection) {
+    private record Scan(ComparedTable table, int count, TableWrites writes) {
 
         private static final long PART_BYTES = 16L << 20;
 
@@ -104,6 +105,7 @@ record Buckets(int count, BitSet differing, long bytes) {
         private static final int MOST_GROUPS = 1 << 22;
 
         Groups read(DoubleConsumer progress) throws SQLException {
+            Connection connection = writes.connection();
             long size = size(table, connection);
             long parts = Math.clamp(size / PART_BYTES, 1, Math.max(1, MOST_GROUPS / count));
             Groups groups = new Groups(count);
@@ -134,14 +136,18 @@ record Buckets(int count, BitSet differing, long bytes) {
         private void add(Statement statement, String condition, Groups groups) throws SQLException {
             // Sums of integers need less memory for each group than those of numerics.
             String query = """
-                    SELECT bucket, count(*), sum((hash >> 32)::integer), sum((hash & 2147483647)::integer), sum(bytes)
-                    FROM (SELECT bucket, pg_catalog.hashtextextended(line, 0) AS hash, pg_catalog.octet_length(line) AS bytes
-                          FROM (SELECT %s AS bucket, %s AS line FROM %s WHERE %s OFFSET 0) each_row OFFSET 0) each_hash
+                    SELECT bucket, count(*), sum((hash >> 32)::integer), sum((hash & 2147483647)::integer), sum(bytes), pg_catalog.bool_or(written)
+                    FROM (SELECT bucket, pg_catalog.hashtextextended(line, 0) AS hash, pg_catalog.octet_length(line) AS bytes, written
+                          FROM (SELECT %s AS bucket, %s AS line, %s AS written FROM %s WHERE %s OFFSET 0) each_row OFFSET 0) each_hash
                     GROUP BY bucket
-                    """.formatted(number(table, count), ComparedTable.rowText(), table.source(), condition);
+                    """.formatted(
+                    number(table, count), ComparedTable.rowText(), writes.condition(), table.source(), condition);
             try (ResultSet row = statement.executeQuery(query)) {
                 while (row.next()) {
                     int bucket = row.getInt(1);
+                    if (row.getBoolean(6)) {
+                        groups.written.set(bucket);
+                    }
                     // This is a sum over the rows, so that the order and the parts do not matter.
                     groups.sums[bucket] += (row.getLong(2) * 31 + row.getLong(3)) * MULTIPLIER + row.getLong(4);
                     groups.bytes[bucket] = (int) Math.min(groups.bytes[bucket] + row.getLong(5), Integer.MAX_VALUE);

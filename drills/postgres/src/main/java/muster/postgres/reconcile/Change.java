@@ -10,6 +10,8 @@ public enum Change {
     CHANGED_HERE("changed here"),
     CHANGED_THERE("changed there"),
     CHANGED_ON_BOTH("changed on both sides"),
+    /** Equal values do not make two writes one: after a withdrawal of 10 on each server, both have the same wrong balance. */
+    EQUAL_ON_BOTH("equal writes on both sides"),
     DELETED_HERE("deleted here"),
     DELETED_THERE("deleted there"),
     CHANGED_HERE_DELETED_THERE("changed here, deleted there"),
@@ -39,7 +41,7 @@ public enum Change {
             case DELETED_THERE -> DELETED_HERE;
             case CHANGED_HERE_DELETED_THERE -> DELETED_HERE_CHANGED_THERE;
             case DELETED_HERE_CHANGED_THERE -> CHANGED_HERE_DELETED_THERE;
-            case CHANGED_ON_BOTH, UNKNOWN -> this;
+            case CHANGED_ON_BOTH, EQUAL_ON_BOTH, UNKNOWN -> this;
         };
     }
 
@@ -49,6 +51,7 @@ public enum Change {
             case ONLY_HERE,
                     CHANGED_HERE,
                     CHANGED_ON_BOTH,
+                    EQUAL_ON_BOTH,
                     DELETED_HERE,
                     CHANGED_HERE_DELETED_THERE,
                     DELETED_HERE_CHANGED_THERE,
@@ -60,7 +63,8 @@ public enum Change {
     /** True if the other server also changed the row, or if that is unknown. An operator must resolve such a conflict. */
     public boolean conflicts() {
         return switch (this) {
-            case CHANGED_ON_BOTH, CHANGED_HERE_DELETED_THERE, DELETED_HERE_CHANGED_THERE, UNKNOWN -> true;
+            case CHANGED_ON_BOTH, EQUAL_ON_BOTH, CHANGED_HERE_DELETED_THERE, DELETED_HERE_CHANGED_THERE, UNKNOWN ->
+                true;
             case ONLY_HERE, ONLY_THERE, CHANGED_HERE, CHANGED_THERE, DELETED_HERE, DELETED_THERE -> false;
         };
     }

@@ -44,6 +44,12 @@ final class ContestedRows implements AutoCloseable {
     /** Referenced values to which differing rows of the winner refer now. */
     private final DiskTable referencedNow = new DiskTable(0);
 
+    /** Referenced values to which differing rows of the winner still refer after the first deletions. */
+    private final DiskTable referencedLater = new DiskTable(0);
+
+    /** The tables whose deletions follow those of all tables that refer to them. */
+    private final Set<String> afterReferrers = new HashSet<>();
+
     /** Referenced values that disappear with a candidate. */
     private final DiskTable removed = new DiskTable(0);
 
@@ -73,6 +79,15 @@ final class ContestedRows implements AutoCloseable {
                 survey.compareOnce(table, folder, difference -> rows.note(table, difference));
             }
             survey.readUncomparedReferrers(database, rows::refer);
+            Set<String> ordered = new HashSet<>();
+            for (ComparedTable table :
+                    rows.references.order(survey.tables(database)).reversed()) {
+                if (rows.constraints.referrers(table).stream().allMatch(key -> ordered.contains(key.table()))) {
+                    rows.afterReferrers.add(table.quoted());
+                }
+                survey.compareOnce(table, folder, difference -> rows.noteRemaining(table, difference));
+                ordered.add(table.quoted());
+            }
             List<ComparedTable> related =
                     survey.tables(database).stream().filter(rows::isRelated).toList();
             // Each contested row can make others contested.
@@ -95,7 +110,8 @@ final class ContestedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        Stream.of(taken, missing, referenced, referencedNow, removed).forEach(DiskTable::close);
+        Stream.of(taken, missing, referenced, referencedNow, referencedLater, removed)
+                .forEach(DiskTable::close);
     }
 
     /** Returns the tables with rows that a rewind would discard, by their quoted names. */
@@ -109,14 +125,6 @@ final class ContestedRows implements AutoCloseable {
         if (discarded) {
             lost.add(table.quoted());
         }
-        for (Unique unique : unique(table)) {
-            // The old value of a row that the loser changed is free only after its statement.
-            if (difference.there() != null && row.changes(unique.columns())) {
-                uncertain.add(hash(table.quoted(), unique.columns(), List.of()));
-                row.there(unique.columns())
-                        .ifPresent(values -> taken.put(hash(table.quoted(), unique.columns(), values)));
-            }
-        }
         Candidate candidate = new Candidate(row);
         add(referencedNow, candidate.frees);
         if (isCandidate(difference)) {
@@ -124,6 +132,37 @@ final class ContestedRows implements AutoCloseable {
         } else {
             keep(candidate);
         }
+    }
+
+    /** Remembers the values of a row that the winner still has when the inserts and updates begin. */
+    private void noteRemaining(ComparedTable table, Difference difference) {
+        if (difference.there() == null || isDeletedFirst(table, difference)) {
+            return;
+        }
+        DifferingRow row = new DifferingRow(table, difference);
+        add(referencedLater, new Candidate(row).frees);
+        for (Unique unique : unique(table)) {
+            // The old value of a row that the loser changed is free only after its statement.
+            if (row.changes(unique.columns())) {
+                uncertain.add(hash(table.quoted(), unique.columns(), List.of()));
+                row.there(unique.columns())
+                        .ifPresent(values -> taken.put(hash(table.quoted(), unique.columns(), values)));
+            }
+        }
+    }
+
+    /**
+     * True for a deletion that precedes all inserts and updates, so that these can reuse its unique values. It is never contested. The other
+     * deletions come last, because rows refer to them until then.
+     */
+    boolean isDeletedFirst(ComparedTable table, Difference difference) {
+        DifferingRow row = new DifferingRow(table, difference);
+        if (difference.change() != Change.DELETED_HERE || fixedReason(row).isPresent()) {
+            return false;
+        }
+        Candidate candidate = new Candidate(row);
+        boolean ordered = afterReferrers.contains(table.quoted()) && !candidate.early;
+        return !any(ordered ? referencedLater : referencedNow, candidate.removes);
     }
 
     /** True if a row of the losing server is written to the winner, unless it is contested. */
@@ -249,12 +288,14 @@ final class ContestedRows implements AutoCloseable {
             needs = hashes(references.stream().flatMap(key -> referred(key, row.here(key.columns()))));
             frees = hashes(references.stream().flatMap(key -> referred(key, row.there(key.columns()))));
             List<ForeignKey> referrers = constraints.referrers(table).stream()
-                    .filter(key -> row.difference().bornTwice()
+                    .filter(key -> row.difference().keyReused()
                             || !row.here(key.parentColumns()).equals(row.there(key.parentColumns())))
                     .toList();
             removes = hashes(referrers.stream().flatMap(key -> referred(key, row.there(key.parentColumns()))));
             gives = hashes(referrers.stream().flatMap(key -> referred(key, row.here(key.parentColumns()))));
-            early = written || referrers.stream().anyMatch(key -> key.restricts() && constraints.isCyclic(key.table()));
+            early = written
+                    ? !Arrays.equals(removes, gives)
+                    : referrers.stream().anyMatch(key -> key.restricts() && constraints.isCyclic(key.table()));
         }
 
         private static Stream<Long> referred(ForeignKey key, Optional<List<String>> values) {
@@ -268,6 +309,9 @@ final class ContestedRows implements AutoCloseable {
 
     /** Returns why a row cannot simply be written to the winner; empty if it can. */
     Optional<String> reason(ComparedTable table, Difference difference) {
+        if (difference.change().conflicts()) {
+            return Optional.of(difference.conflict());
+        }
         DifferingRow row = new DifferingRow(table, difference);
         return fixedReason(row).or(() -> reason(new Candidate(row)));
     }
@@ -275,15 +319,16 @@ final class ContestedRows implements AutoCloseable {
     /** Returns a reason that depends on other rows. */
     private Optional<String> reason(Candidate candidate) {
         if (any(taken, candidate.unique)) {
-            return Optional.of("there, another row has a value that must be unique");
+            return Optional.of("another row on the winner has one of its unique values");
         }
         if (Arrays.stream(candidate.uncertain).anyMatch(uncertain::contains)) {
-            return Optional.of("there, a constraint may forbid it beside rows that differ");
+            return Optional.of("it may violate a constraint together with another row on the winner");
         }
         if (any(missing, candidate.needs)) {
-            return Optional.of("the row that it refers to is another one there, or missing");
+            return Optional.of(
+                    "on the winner, the row that it refers to is missing, or is another row with the same key");
         }
-        return isHeld(candidate) ? Optional.of("there, other rows refer to it") : Optional.empty();
+        return isHeld(candidate) ? Optional.of("other rows on the winner refer to it") : Optional.empty();
     }
 
     /** Returns a reason that depends on no other row. */
@@ -293,7 +338,7 @@ final class ContestedRows implements AutoCloseable {
         RowVersion here = difference.here();
         if (here == null) {
             return references.cascade(table)
-                    ? Optional.of("deleted here; there, rows that refer to it are deleted or changed with it")
+                    ? Optional.of("its deletion would cascade to the rows on the winner that refer to it")
                     : Optional.empty();
         }
         if (!constraints.referrers(table).isEmpty()
@@ -303,7 +348,7 @@ final class ContestedRows implements AutoCloseable {
         for (int i = 0; i < table.columns().size(); i++) {
             String value = here.values().get(i);
             if (value != null && !constraints.hasValue(table.columns().get(i), value)) {
-                return Optional.of("there, the type %s lacks one of its values"
+                return Optional.of("on the winner, the type %s lacks one of its values"
                         .formatted(table.columns().get(i).type()));
             }
         }

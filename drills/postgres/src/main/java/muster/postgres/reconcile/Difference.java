@@ -5,7 +5,7 @@ import muster.postgres.wal.Commit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row that differs between two servers.
+ * A row that differs between two servers, or that both wrote after the fork.
  *
  * @param database the database's name
  * @param table the table's name with its schema
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param change what happened to the row, seen from the first server
  * @param here the row on the first server; null if it is missing there
  * @param there the row on the second server; null if it is missing there
- * @param bornTwice true if both servers inserted a row under this key after the fork: these are two rows, not two versions of one
+ * @param keyReused true if both servers have a row with this key, and at least one assigned the key after the fork:
+ *     these are two rows, not two versions of one
  * @param deletion the transaction that deleted the row on the first server; null if there is none, or if the WAL does not show it
  */
 public record Difference(
@@ -23,10 +24,22 @@ public record Difference(
         Change change,
         @Nullable RowVersion here,
         @Nullable RowVersion there,
-        boolean bornTwice,
+        boolean keyReused,
         @Nullable Commit deletion) {
 
     public Difference {
         key = List.copyOf(key);
+    }
+
+    /** Explains a {@linkplain Change#conflicts conflict} to the operator, if the first server loses. */
+    String conflict() {
+        if (change == Change.EQUAL_ON_BOTH) {
+            return keyReused
+                    ? "two rows with one key and equal values; if they are two things, insert this one with a new key"
+                    : "both sides updated it to equal values; if the updates add up, as two withdrawals do, repeat one by hand";
+        }
+        return keyReused
+                ? "two rows with one key: this overwrites the winner's row; to keep both, insert it with a new key instead"
+                : change.describe();
     }
 }

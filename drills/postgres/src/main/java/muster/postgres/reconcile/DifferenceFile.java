@@ -37,7 +37,7 @@ final class DifferenceFile implements AutoCloseable {
         out.writeUTF(difference.change().name());
         version(difference.here());
         version(difference.there());
-        out.writeBoolean(difference.bornTwice());
+        out.writeBoolean(difference.keyReused());
         Commit deletion = difference.deletion();
         out.writeBoolean(deletion != null);
         if (deletion != null) {

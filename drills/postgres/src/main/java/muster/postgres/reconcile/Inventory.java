@@ -233,11 +233,18 @@ final class Inventory {
         Digest own = Digest.of(here.in(table.database()), ours.with(code));
         Digest other = Digest.of(there.in(table.database()), theirs.with(code));
         String rows = "%s on %s, %s on %s".formatted(rows(own.rows()), here.name(), rows(other.rows()), there.name());
+        boolean equalWrites = own.equals(other)
+                && own.rows() > 0
+                && TableWrites.of(here, table).rows() > 0
+                && TableWrites.of(there, table).rows() > 0;
+        if (equalWrites) {
+            rows += "; " + Change.EQUAL_ON_BOTH.describe();
+        }
         found.add(new Unsalvageable(
                 code.isEmpty() ? Kind.NO_PRIMARY_KEY : Kind.FOREIGN_CODE,
                 table.database(),
                 table.title(),
-                !own.equals(other),
+                equalWrites || !own.equals(other),
                 code.isEmpty() ? rows : "%s; %s".formatted(rows, code),
                 changed(changes, table)));
     }

@@ -235,7 +235,7 @@ public final class Reconciliation {
                         report.folder(),
                         report.conflicts() == 0
                                 ? ""
-                                : "; %s touched %d of them as well".formatted(report.winner(), report.conflicts()),
+                                : "; %d of them conflict with %s".formatted(report.conflicts(), report.winner()),
                         report.acknowledged() == 0
                                 ? ""
                                 : "; %d were acknowledged to clients".formatted(report.acknowledged()),

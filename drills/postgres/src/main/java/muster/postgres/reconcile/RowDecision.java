@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import java.util.Optional;
 import muster.postgres.reconcile.RowReader.Row;
 import muster.postgres.wal.Origin;
 
@@ -35,8 +36,18 @@ final class RowDecision {
         };
     }
 
-    /** Determines the change of a row that differs between both servers, seen from the first one. */
-    static Change twoSided(Row here, Row there) {
+    /** Determines the change of a row that both servers have, seen from the first one; empty if neither loses anything by a rewind. */
+    static Optional<Change> twoSided(Row here, Row there) {
+        if (!here.version().values().equals(there.version().values())) {
+            return Optional.of(differing(here, there));
+        }
+        return Boolean.TRUE.equals(here.version().pastFork())
+                        && Boolean.TRUE.equals(there.version().pastFork())
+                ? Optional.of(Change.EQUAL_ON_BOTH)
+                : Optional.empty();
+    }
+
+    private static Change differing(Row here, Row there) {
         Boolean own = here.version().pastFork();
         Boolean other = there.version().pastFork();
         // The WAL does not explain why versions differ if neither was written after the fork.
@@ -50,5 +61,22 @@ final class RowDecision {
             return Change.CHANGED_THERE;
         }
         return own == null || other == null ? Change.UNKNOWN : Change.CHANGED_ON_BOTH;
+    }
+
+    /** True if the rows that both servers have under one key are two rows: one is new, or an update moved it to this key. */
+    static boolean isKeyReused(Row here, Row there) {
+        if (here.origin() instanceof Origin.Inserted || there.origin() instanceof Origin.Inserted) {
+            return true;
+        }
+        // Positions can be compared only if neither server has rewritten the table.
+        return existed(here)
+                && existed(there)
+                && here.base().relation() == there.base().relation()
+                && !here.base().equals(there.base());
+    }
+
+    private static boolean existed(Row row) {
+        return row.origin() instanceof Origin.Existed
+                || Boolean.FALSE.equals(row.version().pastFork());
     }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import muster.engine.history.Codec;
 import muster.postgres.wal.Lsn;
@@ -90,7 +89,7 @@ final class SalvageWriter {
     private void saveDatabase(String database, ContestedRows contestedRows, Path part, Path compared)
             throws IOException {
         Path place = part.resolve(SalvageFileName.of(database));
-        // Deletions come last, and rows that refer to others are deleted before those.
+
         References references = survey.references(database);
         WinnerConstraints constraints = survey.constraints(database);
         lost.addAll(survey.unreadTables(database).stream()
@@ -118,14 +117,19 @@ final class SalvageWriter {
             contested.line(SalvageScript.ROWS);
             for (ComparedTable table : references.order(survey.tables(database))) {
                 SqlText sql = new SqlText(table, constraints.identities(table));
-                Function<Difference, Optional<String>> reasons = difference -> contestedRows.reason(table, difference);
-                TableSaving saving =
-                        new TableSaving(table, sql, procedures, reasons, new Scripts(safe, contested, check), compared);
+
+                saved.add(new TableSaving(
+                        table, sql, procedures, contestedRows, new Scripts(safe, contested, check), compared));
+            }
+            // Rows that refer to others are deleted before those, and inserted after them.
+            for (TableSaving saving : saved.reversed()) {
+                saving.saveDeletions(true);
+            }
+            for (TableSaving saving : saved) {
                 saving.save(place);
-                saved.add(saving);
             }
             for (TableSaving saving : saved.reversed()) {
-                saving.saveDeletions();
+                saving.saveDeletions(false);
             }
             for (String statement : survey.sequenceStatements(database)) {
                 safe.line(statement);
@@ -201,24 +205,23 @@ final class SalvageWriter {
         private final ComparedTable table;
         private final SqlText sql;
         private final SalvageProcedures procedures;
-        private final Function<Difference, Optional<String>> reasons;
+        private final ContestedRows contestedRows;
         private final Scripts scripts;
         private final Path compared;
         private @Nullable DurableFile csv;
         private boolean deletes;
 
-        /** @param reasons tells why a row that the winner did not change is contested; empty if it is not */
         TableSaving(
                 ComparedTable table,
                 SqlText sql,
                 SalvageProcedures procedures,
-                Function<Difference, Optional<String>> reasons,
+                ContestedRows contestedRows,
                 Scripts scripts,
                 Path compared) {
             this.table = table;
             this.sql = sql;
             this.procedures = procedures;
-            this.reasons = reasons;
+            this.contestedRows = contestedRows;
             this.scripts = scripts;
             this.compared = compared;
         }
@@ -248,25 +251,19 @@ final class SalvageWriter {
             });
         }
 
-        /** Writes the deletions that {@link #save} left out. */
-        void saveDeletions() throws IOException {
-            if (deletes) {
-                each(difference -> {
-                    if (difference.here() == null
-                            && difference.change().lostByRewindHere()
-                            && contested(difference).isEmpty()) {
-                        scripts.safe().row(procedures.call(table, sql.of(difference)));
-                        scripts.check().line(sql.check(difference));
-                    }
-                });
+        /** Writes the uncontested deletions that precede all other rows, or those that follow them. */
+        void saveDeletions(boolean first) throws IOException {
+            if (!first && !deletes) {
+                return;
             }
-        }
-
-        /** Returns why a row cannot be in salvage.sql; empty if it can. */
-        private Optional<String> contested(Difference difference) {
-            return difference.change().conflicts()
-                    ? Optional.of(difference.change().describe())
-                    : reasons.apply(difference);
+            each(difference -> {
+                if (difference.change() == Change.DELETED_HERE
+                        && contestedRows.isDeletedFirst(table, difference) == first
+                        && contestedRows.reason(table, difference).isEmpty()) {
+                    scripts.safe().row(procedures.call(table, sql.of(difference)));
+                    scripts.check().line(sql.check(difference));
+                }
+            });
         }
 
         private void row(Difference difference, Path file) throws IOException {
@@ -286,12 +283,14 @@ final class SalvageWriter {
             lines.row(text.of(difference, who.orElse("")));
             rows++;
             acknowledgedRows += who.isPresent() ? 1 : 0;
-            Optional<String> reason = contested(difference);
+            Optional<String> reason = contestedRows.reason(table, difference);
             if (reason.isPresent()) {
                 conflicts++;
-                scripts.contested()
-                        .row("%s\n%s"
-                                .formatted(SqlText.comment(reason.get()), procedures.call(table, sql.of(difference))));
+                // The winner already has the values of an equal write, so there is nothing to execute.
+                String statement = difference.change() == Change.EQUAL_ON_BOTH
+                        ? SqlText.comment(sql.insert(Objects.requireNonNull(difference.here())))
+                        : procedures.call(table, sql.of(difference));
+                scripts.contested().row("%s\n%s".formatted(SqlText.comment(reason.get()), statement));
             } else if (difference.here() == null) {
                 deletes = true;
             } else {

@@ -93,7 +93,8 @@ final class SqlText {
                         unchangedCondition(Objects.requireNonNull(difference.there())));
     }
 
-    private String insert(RowVersion here) {
+    /** Returns the statement that inserts a row. */
+    String insert(RowVersion here) {
         return "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s);"
                 .formatted(
                         table.quoted(),

@@ -1,6 +1,5 @@
 package muster.postgres.reconcile;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,10 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import muster.postgres.reconcile.RowReader.Row;
-import muster.postgres.wal.Branch;
 import muster.postgres.wal.Commit;
-import muster.postgres.wal.Origin;
-import muster.postgres.wal.RelationFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,29 +47,22 @@ final class TableComparison {
             throws SQLException {
         ServerSnapshot here = survey.here();
         ServerSnapshot there = survey.there();
-        Connection ours = here.in(table.database());
-        Connection theirs = there.in(table.database());
+        TableWrites ours = TableWrites.of(here, table);
+        TableWrites theirs = TableWrites.of(there, table);
         Catalog.Entry own = here.catalog(table.database()).entry(table);
         Catalog.Entry other = there.catalog(table.database()).entry(table);
-        long changes = changes(here, own) + changes(there, other);
-        if (changes == 0) {
-            BothServers.Answers<Digest> digests =
-                    BothServers.ask(() -> Digest.of(ours, own), () -> Digest.of(theirs, other));
+        if (ours.rows() + theirs.rows() == 0) {
+            BothServers.Answers<Digest> digests = BothServers.ask(
+                    () -> Digest.of(ours.connection(), own), () -> Digest.of(theirs.connection(), other));
             if (digests.here().equals(digests.there())) {
                 return;
             }
         }
         // The rows are read a second time if some differ.
-        Buckets buckets = Buckets.differing(table, changes, ours, theirs, part -> progress.accept(part / 2));
+        Buckets buckets = Buckets.differing(table, ours, theirs, part -> progress.accept(part / 2));
         if (!buckets.differing().isEmpty()) {
             new TableComparison(survey, table, taker, progress).read(buckets);
         }
-    }
-
-    /** Returns how many rows of a table a server changed after the fork, as far as its WAL shows. */
-    private static long changes(ServerSnapshot view, Catalog.Entry entry) {
-        Branch branch = view.branch();
-        return branch == null ? 0 : branch.changedRows(new RelationFile(entry.databaseOid(), entry.file()));
     }
 
     private void read(Buckets buckets) throws SQLException {
@@ -105,10 +94,11 @@ final class TableComparison {
             if (other == null) {
                 reportDifference(
                         entry.getKey(), RowDecision.oneSided(own, theirRows), own.version(), null, false, null);
-            } else if (!own.version().values().equals(other.version().values())) {
-                boolean twice = own.origin() instanceof Origin.Inserted && other.origin() instanceof Origin.Inserted;
-                reportDifference(
-                        entry.getKey(), RowDecision.twoSided(own, other), own.version(), other.version(), twice, null);
+            } else {
+                boolean keyReused = RowDecision.isKeyReused(own, other);
+                RowDecision.twoSided(own, other)
+                        .ifPresent(change -> reportDifference(
+                                entry.getKey(), change, own.version(), other.version(), keyReused, null));
             }
         }
         for (Map.Entry<List<String>, Row> entry : theirs.entrySet()) {
@@ -128,8 +118,8 @@ final class TableComparison {
             Change change,
             @Nullable RowVersion own,
             @Nullable RowVersion other,
-            boolean bornTwice,
+            boolean keyReused,
             @Nullable Commit deletion) {
-        taker.accept(new Difference(table.database(), table.title(), key, change, own, other, bornTwice, deletion));
+        taker.accept(new Difference(table.database(), table.title(), key, change, own, other, keyReused, deletion));
     }
 }

@@ -44,6 +44,7 @@ public final class Branch implements AutoCloseable {
     private @Nullable Map<RelationFile, Long> changed;
 
     private int transactions;
+    private long oldestXid;
     private long lastCommit;
     private long end;
 
@@ -52,6 +53,11 @@ public final class Branch implements AutoCloseable {
     /** Returns how many transactions with an ID were committed. */
     public int transactions() {
         return transactions;
+    }
+
+    /** Returns the oldest ID of the transactions that were committed after the fork; 0 if there is none. */
+    public long oldestXid() {
+        return oldestXid;
     }
 
     /** Returns the LSN up to which the WAL was read. */
@@ -234,6 +240,10 @@ public final class Branch implements AutoCloseable {
     /** @param xid the transaction, or one of its subtransactions */
     void committed(long xid, Commit commit) {
         commits.put(xid, commit.xid(), commit.lsn(), ChronoUnit.MICROS.between(Instant.EPOCH, commit.at()));
+        // Transaction IDs wrap around, and are compared modulo 2^32.
+        if (oldestXid == 0 || (int) (xid - oldestXid) < 0) {
+            oldestXid = xid;
+        }
         lastCommit = commit.lsn();
         prepared.remove(xid);
     }

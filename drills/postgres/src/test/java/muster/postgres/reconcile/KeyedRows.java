@@ -30,7 +30,7 @@ record KeyedRows(Map<String, Map<String, String>> tables, Map<String, List<Strin
                        ', ' ORDER BY array_position(i.indkey::int2[], a.attnum))
                    FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey::int2[])
                    WHERE i.indrelid = c.oid AND i.indisprimary)
-            FROM pg_class c WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition AND c.relnamespace = 'public'::regnamespace
+            FROM pg_class c WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition AND c.oid::bigint >= 16384
             """;
 
     static KeyedRows read(Connection connection) throws SQLException {
@@ -44,7 +44,7 @@ record KeyedRows(Map<String, Map<String, String>> tables, Map<String, List<Strin
             }
             for (Map.Entry<String, @Nullable String> table : keys.entrySet()) {
                 String key = table.getValue();
-                String query = "SELECT %s, x::text FROM %s x ORDER BY 2"
+                String query = "SELECT %s, whole_row::text FROM %s whole_row ORDER BY 2"
                         .formatted(key == null ? "''" : "ROW(%s)::text".formatted(key), table.getKey());
                 try (ResultSet row = statement.executeQuery(query)) {
                     while (row.next()) {

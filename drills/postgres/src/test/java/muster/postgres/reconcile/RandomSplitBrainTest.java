@@ -163,7 +163,7 @@ class RandomSplitBrainTest {
     }
 
     /**
-     * Checks which tables without a key are named as lost. A table that is equal on both sides is not lost. One that differs may be named although
+     * Checks which tables without a key are named as lost. An equal table is lost only if both sides changed it. One that differs may be named although
      * the loser has the rows of the fork, because its log has writes that changed nothing.
      */
     private static List<String> faultsOfNames(Case rows, Set<String> named) {
@@ -176,7 +176,7 @@ class RandomSplitBrainTest {
             boolean differs = !lost.equals(rows.winner().keyless().getOrDefault(table, List.of()));
             boolean changed = !lost.equals(rows.fork().keyless().getOrDefault(table, List.of()));
             boolean isNamed = named.contains(quoted(table));
-            if (isNamed ? !differs : differs && changed) {
+            if (differs ? changed && !isNamed : isNamed != (changed && !lost.isEmpty())) {
                 faults.add("%s without a key: changed %s, differs %s, named as lost %s"
                         .formatted(table, changed, differs, isNamed));
             }

@@ -82,7 +82,7 @@ class SalvageConflictsTest {
                         .as("Bob's purchase has the number that Ann's had")
                         .containsExactly("bike of Ann 3");
                 assertThat(pair.second().ask("SELECT id FROM account ORDER BY id"))
-                        .containsExactly("1", "11", "20");
+                        .containsExactly("1", "11", "12", "20");
                 assertThat(pair.second().ask("SELECT name FROM client ORDER BY id"))
                         .as(
                                 "both deleted Dan, and Dora is a new row under the same key; a table without a key refers to Eve")
@@ -110,7 +110,7 @@ class SalvageConflictsTest {
                         .contains(
                                 "bike of Ann 1",
                                 "'10', 'new@home'",
-                                "'12', 'gone@home'",
+                                "two rows with one key",
                                 "DELETE FROM \"public\".\"client\" WHERE \"id\" = '2'",
                                 "'refunded'");
             }

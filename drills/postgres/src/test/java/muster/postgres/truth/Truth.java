@@ -63,7 +63,7 @@ public final class Truth {
     private static String describe(
             boolean stood, @Nullable Seen own, @Nullable Seen other, Set<String> ours, Set<String> theirs) {
         if (own != null && other != null && own.text().equals(other.text())) {
-            return "";
+            return ours.contains(own.xmin()) && theirs.contains(other.xmin()) ? "equal writes on both sides" : "";
         }
         if (other == null) {
             return oneSided(stood, ours.contains(Objects.requireNonNull(own).xmin()), "here", "there");

@@ -1,0 +1,2 @@
+UPDATE account SET balance = balance - 10;
+INSERT INTO tally VALUES ('yes');

@@ -1,0 +1,2 @@
+INSERT INTO cart (state) VALUES ('open');
+INSERT INTO item VALUES (2, 1, 'book of Bob');
