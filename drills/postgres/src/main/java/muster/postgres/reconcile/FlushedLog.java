@@ -16,14 +16,16 @@ final class FlushedLog {
     private static final int ROUNDS = 3;
     private static final int POLL_MILLIS = 25;
 
-    private long awaited = -1;
+    /** The snapshot before the last wait. It changes when a transaction ends; the end of the WAL also moves when a read sets hint bits. */
+    private String awaited = "";
 
     /** Returns an LSN after the commit records of all rows that are visible now. */
     long end(Connection connection) throws SQLException, InterruptedException {
         try (Statement statement = connection.createStatement()) {
+            String snapshot = text(statement, "pg_catalog.txid_current_snapshot()");
             long written = lsn(statement, "pg_catalog.pg_current_wal_insert_lsn()");
-            long patienceMillis = written == awaited ? 0 : writerMillis(statement) * (ROUNDS + 1);
-            awaited = written;
+            long patienceMillis = snapshot.equals(awaited) ? 0 : writerMillis(statement) * (ROUNDS + 1);
+            awaited = snapshot;
             long begin = System.nanoTime();
             while (true) {
                 long flushed = lsn(statement, "pg_catalog.pg_current_wal_flush_lsn()");
@@ -43,8 +45,12 @@ final class FlushedLog {
     }
 
     private static long lsn(Statement statement, String function) throws SQLException {
+        return Lsn.parse(text(statement, function));
+    }
+
+    private static String text(Statement statement, String function) throws SQLException {
         try (ResultSet row = SingleRow.one(statement, "SELECT " + function)) {
-            return Lsn.parse(row.getString(1));
+            return row.getString(1);
         }
     }
 }
