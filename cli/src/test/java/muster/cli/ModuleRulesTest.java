@@ -9,6 +9,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.MustBeClosed;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -216,6 +217,7 @@ class ModuleRulesTest {
                 .check(ALL);
     }
 
+    @MustBeClosed
     private static Stream<Path> projectFiles() throws IOException {
         return Files.walk(Path.of("..")).filter(file -> !file.toString().matches(".*/(target|\\.git)/.*"));
     }

@@ -7,6 +7,7 @@ import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
+import muster.cli.run.ReportFile;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.ErrorMessage;
@@ -15,7 +16,6 @@ import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.UserException;
 import muster.engine.report.Findings;
-import muster.engine.report.ReportFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -17,7 +17,11 @@ public final class ClusterSelection {
 
     private ClusterSelection() {}
 
-    /** @throws UserException if no lab is up; the message lists the clusters that can be selected */
+    /**
+     * Requires a running lab.
+     *
+     * @throws UserException if no lab is up; the message lists the clusters that can be selected
+     */
     public static void requireLab(CliContext context, ShellCommand command) {
         if (context.sites().lab().isPresent()) {
             return;

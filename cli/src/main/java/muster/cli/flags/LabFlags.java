@@ -56,7 +56,11 @@ public final class LabFlags {
         return drill.injects().stream().anyMatch(inject -> fault.isInstance(inject.fault()));
     }
 
-    /** @throws UserException if the running lab differs from the requested one */
+    /**
+     * Checks these flags against the running lab.
+     *
+     * @throws UserException if the running lab differs from the requested one
+     */
     public void refuseOther(LabSpec up) {
         LabSpec asked = shape(up);
         if (!asked.equals(up)) {
@@ -70,7 +74,11 @@ public final class LabFlags {
         }
     }
 
-    /** @throws UserException if any of these flags is combined with {@code flag} */
+    /**
+     * Rejects these flags for a command that starts no lab.
+     *
+     * @throws UserException if any of these flags is combined with {@code flag}
+     */
     public void refuseWith(String flag) {
         if (timers != null || members != null || servers != null || disk != null || clocks) {
             throw UserException.usage(

@@ -34,7 +34,11 @@ public final class MetricsFlags {
     @Mixin
     private TraceFlags traces = new TraceFlags();
 
-    /** @throws UserException if an address or a file is invalid; call this before a lab is started for the drill */
+    /**
+     * Checks the values of these flags.
+     *
+     * @throws UserException if an address or a file is invalid; call this before a lab is started for the drill
+     */
     public void validate() {
         address();
         gateway();

@@ -26,7 +26,11 @@ public final class PodFlags {
         return set == null ? PodSet.USUAL : PodSet.of(set);
     }
 
-    /** @throws UserException if the flag is given without a site */
+    /**
+     * Rejects the flag for a command that runs in the lab.
+     *
+     * @throws UserException if the flag is given without a site
+     */
     public void refuseWithoutSite() {
         if (set != null) {
             throw UserException.usage(

@@ -18,7 +18,11 @@ public final class RunParameter {
         return name;
     }
 
-    /** @throws muster.engine.history.UserException if there is no such run */
+    /**
+     * Returns the folder of the selected run.
+     *
+     * @throws muster.engine.history.UserException if there is no such run
+     */
     public RunFolder find(CliContext context) {
         return context.state().find(name);
     }

@@ -102,7 +102,11 @@ public final class SiteFlags {
         return Optional.of(cli.sites().registry().find(site)).filter(entry -> entry.hosts() != null);
     }
 
-    /** @throws UserException if both kinds of node access are given */
+    /**
+     * Requires at most one kind of node access.
+     *
+     * @throws UserException if both kinds of node access are given
+     */
     public static void requireOneAccess(@Nullable Path ssh, boolean agent) {
         if (ssh != null && agent) {
             throw UserException.usage(

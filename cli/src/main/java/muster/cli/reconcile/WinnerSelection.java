@@ -69,7 +69,11 @@ public record WinnerSelection(
         return typed;
     }
 
-    /** @throws UserException if the operator does not type the name of the server to rewind */
+    /**
+     * Asks for the confirmation, unless a flag gives it.
+     *
+     * @throws UserException if the operator does not type the name of the server to rewind
+     */
     public void requireConfirmation(String wins, String loses) {
         String typed = confirm == null
                 ? prompt.ask(

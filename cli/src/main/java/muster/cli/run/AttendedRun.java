@@ -73,7 +73,11 @@ public final class AttendedRun {
         return run(drill, attendant, _ -> {});
     }
 
-    /** @param subscriber receives each event of the run */
+    /**
+     * Observes the lab while somebody works on it.
+     *
+     * @param subscriber receives each event of the run
+     */
     public Result run(Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber) throws InterruptedException {
         List<String> others = drill.secondaryStores();
         try (OpenCluster cluster = others.isEmpty()

@@ -75,7 +75,11 @@ public final class DrillCommandRunner {
         return rehearse(drill, text, cluster, _ -> {});
     }
 
-    /** @param subscriber receives each event of the run */
+    /**
+     * Runs a drill with its progress on standard error.
+     *
+     * @param subscriber receives each event of the run
+     */
     public Rehearsed rehearse(Drill drill, String text, OpenCluster cluster, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         Terminal terminal = context.terminal();

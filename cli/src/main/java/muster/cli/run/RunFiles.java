@@ -22,7 +22,11 @@ public final class RunFiles {
 
     private RunFiles() {}
 
-    /** @throws IOException if a file cannot be written */
+    /**
+     * Writes the pages, the metrics and the trace.
+     *
+     * @throws IOException if a file cannot be written
+     */
     public static void write(Report report, RunFolder folder) throws IOException {
         Pages.write(report, folder);
         RunMetrics.write(report, folder);

@@ -34,7 +34,11 @@ public final class TwoStoreLab {
         this.keep = keep;
     }
 
-    /** @throws UserException if a lab is up that lacks one of the stores, or a drill has left faults open */
+    /**
+     * Runs the action and returns its exit code.
+     *
+     * @throws UserException if a lab is up that lacks one of the stores, or a drill has left faults open
+     */
     public int inside(Inside inside) throws InterruptedException {
         Preflight.require(context.sites());
         Optional<Lab> lab = context.sites().lab();

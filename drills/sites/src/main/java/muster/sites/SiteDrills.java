@@ -20,7 +20,11 @@ public final class SiteDrills {
 
     private SiteDrills() {}
 
-    /** @throws muster.engine.history.UserException if the site does not exist */
+    /**
+     * Returns the filter for the lab or a registered site.
+     *
+     * @throws muster.engine.history.UserException if the site does not exist
+     */
     public static Predicate<Drill> of(SiteContext context, String site) {
         if (site.equals("lab")) {
             return SiteDrills::runsInLab;

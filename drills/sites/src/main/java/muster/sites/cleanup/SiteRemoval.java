@@ -24,7 +24,11 @@ public final class SiteRemoval {
         this.name = name;
     }
 
-    /** @throws UserException if the site is unknown, or if it has open faults, test data or an incomplete recovery */
+    /**
+     * Removes the site from the registry.
+     *
+     * @throws UserException if the site is unknown, or if it has open faults, test data or an incomplete recovery
+     */
     public void forget() {
         context.registry().requireKnown(name);
         List<String> open = Stream.of(

@@ -45,7 +45,11 @@ public final class K3sLabSite {
         return started;
     }
 
-    /** @throws UserException if the running lab is a K3s cluster */
+    /**
+     * Requires that no K3s lab is up.
+     *
+     * @throws UserException if the running lab is a K3s cluster
+     */
     public void requireDown() {
         context.k3sLab().ifPresent(lab -> {
             throw new UserException(

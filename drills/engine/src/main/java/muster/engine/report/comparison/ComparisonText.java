@@ -57,7 +57,7 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
                 + (postgres.measured()
                         ? " PostgreSQL needed %s from the order to promote to the first write%s; add the time until somebody gives that order."
                                 .formatted(length(postgres.afterOrder()), kept(postgres))
-                        : " No run has measured a PostgreSQL failover.");
+                        : " No run has measured a PostgreSQL failover. Its outage lasts until somebody promotes a standby.");
         String isolated =
                 " A leader that is cut off from its peers commits nothing in etcd. A primary of PostgreSQL goes on";
         return killed

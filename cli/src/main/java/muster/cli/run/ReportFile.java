@@ -1,4 +1,4 @@
-package muster.engine.report;
+package muster.cli.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +8,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.UserException;
+import muster.engine.report.Findings;
 
 /** Reads a run's {@code report.json}. */
 public final class ReportFile {
