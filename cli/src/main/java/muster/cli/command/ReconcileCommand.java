@@ -20,7 +20,6 @@ import muster.cli.screen.SplitBrainScreen;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
 import muster.engine.history.ClusterException;
@@ -145,10 +144,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     private int locked(ReconciledServers servers, SplitBrain splitBrain, AcknowledgementLookup acknowledgements)
             throws InterruptedException {
         try (StateLock _ = StateLock.take(context.state(), context.command())) {
-            List<Ledger.Intent> left = Ledger.openIn(context.state().ledger());
-            if (!left.isEmpty()) {
-                throw OpenFaults.refusal(left);
-            }
+            OpenFaults.requireNone(context.state());
             try (SiteLock lock = SiteLock.take(
                             servers.site(),
                             context.command(),

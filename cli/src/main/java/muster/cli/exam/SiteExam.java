@@ -21,7 +21,6 @@ import muster.engine.drill.Observation;
 import muster.engine.exam.CommandLog;
 import muster.engine.exam.LastStatus;
 import muster.engine.exam.TypedCommand;
-import muster.engine.fault.Ledger;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.Evidence;
 import muster.engine.history.Terminology;
@@ -115,10 +114,7 @@ public final class SiteExam implements ExamCluster {
     }
 
     private void requireRecovered() throws InterruptedException {
-        List<Ledger.Intent> left = Ledger.openIn(context.state().ledger());
-        if (!left.isEmpty()) {
-            throw OpenFaults.refusal(left);
-        }
+        OpenFaults.requireNone(context.state());
         Optional<ExamSite.Problem> problem = site.awaitHealthy(HEALTHY_WITHIN);
         if (problem.isPresent()) {
             throw UserException.unrecovered(

@@ -17,7 +17,6 @@ import muster.engine.drill.Step;
 import muster.engine.exam.CommandLog;
 import muster.engine.exam.Incident;
 import muster.engine.exam.PracticeResult;
-import muster.engine.fault.Ledger;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.report.Findings;
@@ -100,10 +99,7 @@ public final class SitePractice {
                     .println("\nNothing was broken: %s."
                             .formatted(IncompleteRun.why(run.evidence()).orElse("you ended the practice")));
         }
-        List<Ledger.Intent> left = Ledger.openIn(context.state().ledger());
-        if (!left.isEmpty()) {
-            throw OpenFaults.refusal(left);
-        }
+        OpenFaults.requireNone(context.state());
         // A person who replaces a pod also ends the run's connections, so that the run could not delete its test data.
         boolean clean = new WorkloadCleanup(context.sites(), context::notice).remove();
         int exit = run.findings().exit();

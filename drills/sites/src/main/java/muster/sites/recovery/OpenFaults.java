@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.command.ErrorMessage;
 import muster.engine.fault.Ledger;
+import muster.engine.history.StateFolder;
 import muster.engine.history.UserException;
 
 /** Describes the faults that an earlier run left open. */
@@ -19,5 +20,17 @@ public final class OpenFaults {
                 .collect(Collectors.joining("\n"));
         return UserException.unrecovered(
                 ErrorMessage.of("open-faults", "an earlier run left open faults:\n%s", faults), "muster heal", null);
+    }
+
+    /**
+     * Requires that the ledger has no open fault.
+     *
+     * @throws UserException if it has one
+     */
+    public static void requireNone(StateFolder state) {
+        List<Ledger.Intent> left = Ledger.openIn(state.ledger());
+        if (!left.isEmpty()) {
+            throw refusal(left);
+        }
     }
 }
