@@ -24,7 +24,7 @@ class CodecTest {
                 new Event.FaultIntended(1, "kill", "m2", "n2", "echo \"heal\"\n"),
                 new Event.LockTaken("5f", "n1, n2"),
                 new Event.LockReleased("released"),
-                new Event.FaultArmed(1, Duration.ofSeconds(42), "recovers by itself in 41 s at the latest"),
+                new Event.FaultArmed(1, Duration.ofSeconds(42), "heals by itself in 41 s at the latest"),
                 new Event.FaultInjected(1, new Interval(1, 2)),
                 new Event.FaultEndedEarly(1, "it runs"),
                 new Event.FaultDisarmed(1, "disarmed"),
@@ -38,7 +38,8 @@ class CodecTest {
                 new Event.ActionStarted("2.1", "promote", "p2", "promote p2"),
                 new Event.ActionCompleted("2.1", new Interval(5, 6), "p2 is a primary"),
                 new Event.ActionFailed("2.1", "p2 is a standby"),
-                new Event.ActionIncomplete("2.1", "recover m3 has not finished", "muster recover etcd --site home"),
+                new Event.ActionIncomplete(
+                        "2.1", "recover m3 has not come to its end", "muster recover etcd --site home"),
                 new Event.RedundancyReached(new Interval(6, 7), "3 of 3"),
                 new Event.RedundancyMissed("m2"),
                 new Event.PausesMeasured(10, 3, List.of(new Event.Pause(5, 7))),
