@@ -69,7 +69,7 @@ final class SitePracticeTest {
             type("");
             await().atMost(PATIENCE).until(() -> shown(err).contains("Not yet: "));
             TypedShell.type(state, "practised", member, REPAIR.formatted(member));
-            pressEnterUntil(practice, "Everything is whole again");
+            pressEnterUntil(practice, "Everything is healthy again");
 
             assertThat(practice.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .as(shown(err))

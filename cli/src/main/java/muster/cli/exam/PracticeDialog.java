@@ -73,7 +73,7 @@ final class PracticeDialog {
         synchronized (this) {
             repaired = now();
         }
-        context.terminal().err().println("  Everything is whole again. The debriefing follows.");
+        context.terminal().err().println("  Everything is healthy again. The debriefing follows.");
     }
 
     /** Asks like {@link #hold}, and returns early if this thread is interrupted. */

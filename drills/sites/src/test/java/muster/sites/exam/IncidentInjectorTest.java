@@ -2,6 +2,8 @@ package muster.sites.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +67,7 @@ class IncidentInjectorTest {
 
         private Incidents() {}
 
-        public static void main(String[] arguments) throws InterruptedException {
+        public static void main(String[] arguments) throws InterruptedException, IOException {
             Lab lab = Lab.require(Path.of(arguments[0]));
             IncidentInjector injector = new IncidentInjector(lab, new LabSite(lab, LabSite.POSTGRES));
             for (Incident.Kind kind : Incident.Kind.values()) {
@@ -73,12 +75,26 @@ class IncidentInjectorTest {
                     case ENDED, SUSPENDED, CUT_OFF -> "m2";
                     case REPLAY_PAUSED, SECOND_PRIMARY -> injector.standby();
                 };
+                List<Path> files = labFiles(Path.of(arguments[0]));
                 injector.inject(new Incident(Duration.ZERO, member, kind));
+                assertThat(labFiles(Path.of(arguments[0])))
+                        .as("files after %s", kind)
+                        .isSubsetOf(files);
+                assertThat(ProcessHandle.current().descendants())
+                        .as("processes after %s", kind)
+                        .isEmpty();
                 boolean affected = await(injector, true);
                 injector.recover();
                 System.out.println(kind
                         + (affected ? ": affected" : ": not affected")
                         + (await(injector, false) ? ", recovered" : ", not recovered"));
+            }
+        }
+
+        /** Returns the files of the lab and of its nodes, without the servers' data. */
+        private static List<Path> labFiles(Path lab) throws IOException {
+            try (Stream<Path> files = Files.walk(lab, 2)) {
+                return files.toList();
             }
         }
 
