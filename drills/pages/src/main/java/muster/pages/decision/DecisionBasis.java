@@ -138,7 +138,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
                 .map(other -> UserException.usage(
                         ErrorMessage.of(
                                 "one-option-measured",
-                                "only one option is measured: %s. Measure another one: %s",
+                                "only one option is measured: %s. Measure %s too, and name both runs",
                                 measured.name(),
                                 other.name()),
                         MeasuredOption.command(other, facts.drill(), facts.site())))
