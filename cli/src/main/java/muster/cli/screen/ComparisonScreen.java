@@ -1,5 +1,6 @@
 package muster.cli.screen;
 
+import java.util.List;
 import muster.engine.report.comparison.StoreComparison;
 import muster.pages.view.Column;
 import muster.pages.view.ComparisonView;
@@ -32,15 +33,18 @@ public final class ComparisonScreen {
         }
         screen.append(style.strong("Time without an acknowledged write")).append('\n');
         PageTable overview = ComparisonView.overview(contrast);
-        TextTable table = new TextTable(false, false, false)
-                .row(overview.columns().stream().map(Column::title).toArray(String[]::new));
+        TextTable table = new TextTable(false, false)
+                .row(overview.columns().stream().skip(1).map(Column::title).toArray(String[]::new));
         for (Row row : overview.rows()) {
-            table.row(
-                    row.head().text(),
-                    row.cells().getFirst().text(),
-                    row.cells().getLast().text());
+            table.row(row.cells().getFirst().text(), row.cells().getLast().text());
         }
-        table.lines().forEach(line -> screen.append(line).append('\n'));
+        List<String> lines = table.lines();
+        screen.append("  ").append(lines.getFirst()).append('\n');
+        // Three columns do not fit into a terminal, so each failure has a line of its own.
+        for (int i = 1; i < lines.size(); i++) {
+            screen.append(
+                    "  %s\n  %s\n".formatted(overview.rows().get(i - 1).head().text(), lines.get(i)));
+        }
         screen.append('\n');
         contrast.missing()
                 .forEach(command -> screen.append("  not measured   ")

@@ -107,7 +107,7 @@ public record ComparisonView(
         if (!side.measured()) {
             return NOT_MEASURED;
         }
-        String gap = side.gap() == null ? "?" : Quantities.length(side.gap().medianNanos());
+        String gap = side.outage();
         if (side.lost() > 0) {
             return "%s, %s lost".formatted(gap, Quantities.grouped(side.lost()));
         }

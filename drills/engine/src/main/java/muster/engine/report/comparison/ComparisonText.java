@@ -95,6 +95,10 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
 
     private static String kept(ScenarioCost side) {
 
+        if (side.lost() == 0 && side.diverged() > 0) {
+            return " and left %s only on the old primary"
+                    .formatted(Quantities.count(side.diverged(), "acknowledged write"));
+        }
         return side.lost() == 0
                 ? " and lost nothing"
                 : " and lost %s of %s"

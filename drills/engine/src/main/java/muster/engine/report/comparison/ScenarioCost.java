@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import muster.engine.check.FaultEffective;
+import muster.engine.check.Quantities;
 import muster.engine.history.Interval;
+import muster.engine.history.Prediction;
 import muster.engine.history.Terminology;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordered the time from the fault to the start of the promotion, for a store without automatic failover. This is the operator's
  *     time, not the store's
  * @param afterOrder the time from the start of the promotion to the first acknowledged write
+ * @param afterRecovery for a failure that stops writes until it is reverted: the time from the end of the recovery to the end of the outage
  * @param redundancy the time from the end of the recovery to full redundancy; the time for which the drill kept the fault open does not count
  * @param twoLeaders how long two servers reported themselves as leader at the same time
  * @param acknowledged the number of acknowledged writes
@@ -46,6 +49,7 @@ public record ScenarioCost(
         @Nullable DurationSpread gap,
         @Nullable DurationSpread ordered,
         @Nullable DurationSpread afterOrder,
+        @Nullable DurationSpread afterRecovery,
         @Nullable DurationSpread redundancy,
         @Nullable DurationSpread twoLeaders,
         long acknowledged,
@@ -92,6 +96,7 @@ public record ScenarioCost(
                 spread(findings, ScenarioCost::gap),
                 spread(findings, one -> phase(one, ORDER).map(Interval::fromNanos)),
                 spread(findings, ScenarioCost::afterOrder),
+                spread(findings, ScenarioCost::afterRecovery),
                 spread(findings, ScenarioCost::redundancy),
                 spread(findings, one -> Optional.of(TwoLeaders.nanos(one.lanes()))),
                 findings.stream()
@@ -107,6 +112,22 @@ public record ScenarioCost(
     /** Returns the command that measures this. */
     public String command() {
         return "muster run " + drill;
+    }
+
+    /** Describes the median write outage without the time for which the drill chose to wait, such as "until promotion + 234 ms". */
+    public String outage() {
+        if (gap == null) {
+            return "?";
+        }
+        if (ordered != null && afterOrder != null && gap.medianNanos() > ordered.medianNanos()) {
+            return "until promotion + " + Quantities.length(afterOrder.medianNanos());
+        }
+        if (afterRecovery == null) {
+            return Quantities.length(gap.medianNanos());
+        }
+        return afterRecovery.medianNanos() == 0
+                ? "until recovery"
+                : "until recovery + " + Quantities.length(afterRecovery.medianNanos());
     }
 
     /** True if there are runs to compare. */
@@ -154,10 +175,22 @@ public record ScenarioCost(
     }
 
     private static Optional<Long> gap(Findings findings) {
+        return writeGap(findings).map(gap -> (gap.leastNanos() + gap.mostNanos()) / 2);
+    }
+
+    private static Optional<Long> afterRecovery(Findings findings) {
+        Interval fault = findings.fault();
+        return fault != null && findings.facts().prediction() instanceof Prediction.UntilHealed
+                ? writeGap(findings)
+                        .map(Findings.Gap::window)
+                        .map(window -> Math.max(0, window.toNanos() - fault.toNanos()))
+                : Optional.empty();
+    }
+
+    private static Optional<Findings.Gap> writeGap(Findings findings) {
         return findings.gaps().stream()
                 .filter(gap -> gap.of().equals("all") && gap.kind().equals("writes") && gap.undecided() == null)
-                .findFirst()
-                .map(gap -> (gap.leastNanos() + gap.mostNanos()) / 2);
+                .findFirst();
     }
 
     private static Optional<Long> afterOrder(Findings findings) {

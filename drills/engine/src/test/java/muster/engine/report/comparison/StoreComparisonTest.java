@@ -187,4 +187,16 @@ class StoreComparisonTest {
                 sample.unrecovered(),
                 sample.doubts());
     }
+
+    @Test
+    void outage_leavesOutTheWaitForAPromotion() {
+        Findings promoted = phases(List.of(
+                new Findings.Phase(ScenarioCost.ORDER, new Interval(SECOND, SECOND), "by the drill"),
+                new Findings.Phase("first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2")));
+
+        ScenarioCost cost =
+                ScenarioCost.of("etcd", "etcd-leader-kill", List.of(new JudgedRun("etcd-leader-kill/1", promoted)));
+
+        assertThat(cost.outage()).isEqualTo("until promotion + 250 ms");
+    }
 }
