@@ -33,10 +33,11 @@ add_log() {
 # attribute NAME: prints a numeric attribute of the test suite in the report on standard input.
 attribute() { sed -n '/<testsuite /,/>/{s/.* '"$1"'="\([0-9]*\)".*/\1/p;}' | head -n 1; }
 
-# causes: prints the name of each test in the report on standard input that did not pass, with the beginning of its message.
+# causes: prints the name of each test in the report on standard input that did not pass, with both ends of its message.
 causes() {
     sed -n -e '/<testcase /{h;d;}' -e '/^ *<\(failure\|error\|skipped\)/{H;g;s/.* name="\([^"]*\)".*\n *<\([a-z]*\)\( message="\)*/    \1: \2: /;p;}' |
-        sed -e 's/&#10;/ /g' -e 's/" type=".*//' -e 's/&quot;/"/g' -e 's/&lt;/</g' -e 's/&gt;/>/g' -e 's/&amp;/\&/g' | cut -c 1-400
+        sed -e 's/&#10;/ /g' -e 's/" type=".*//' -e 's/&quot;/"/g' -e 's/&lt;/</g' -e 's/&gt;/>/g' -e 's/&amp;/\&/g' |
+        sed -E 's/^(.{300}).{5,}(.{500})$/\1 ... \2/'
 }
 
 # tagged TAG HOME: prints the names of the test classes with that tag, separated by commas. Given to Maven, they save it a JVM for each other module.

@@ -3,7 +3,9 @@ package muster.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,17 +69,20 @@ final class SiteExamTest {
 
     @Test
     void stoppedServer_isStartedAtTheEnd() throws Exception {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
         CompletableFuture<Typed> exam =
-                CompletableFuture.supplyAsync(() -> typedLater("exam", "--site", "examined", "--minutes", "1"));
+                CompletableFuture.supplyAsync(() -> typedLater(err, "exam", "--site", "examined", "--minutes", "1"));
         await().atMost(PATIENCE)
-                .until(() -> Ledger.openIn(new StateFolder(state).ledger()).size() == 5);
-        TypedShell.type(state, "examined", "n3", "sleep 5; systemctl stop k3s");
+                .untilAsserted(
+                        () -> assertThat(err.toString(StandardCharsets.UTF_8)).contains("The time limit is"));
+        assertThat(Ledger.openIn(new StateFolder(state).ledger())).hasSize(5);
+        TypedShell.type(state, "examined", "n3", "systemctl stop k3s");
 
         Typed result = exam.get();
         assertThat(result.exit()).as(result.err() + result.out()).isOne();
         assertThat(result.out()).contains("0 of 4 tasks passed", "n3 was not killed: its log says");
         assertThat(result.err()).contains("n3 does not answer. Muster has repaired it");
-        assertThat(newestPage()).contains("<span>n3</span>", "sleep 5; systemctl stop k3s");
+        assertThat(newestPage()).contains("<span>n3</span>", "systemctl stop k3s");
         assertThat(typed("heal").err()).contains("Nothing to clean up.");
     }
 
@@ -89,9 +94,9 @@ final class SiteExamTest {
         }
     }
 
-    private static Typed typedLater(String... arguments) {
+    private static Typed typedLater(ByteArrayOutputStream err, String... arguments) {
         try {
-            return typed(arguments);
+            return Typed.muster(state, Map.of(), err, arguments);
         } catch (Exception e) {
             throw new CompletionException(e);
         }

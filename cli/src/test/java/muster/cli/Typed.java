@@ -22,8 +22,13 @@ record Typed(String out, String err, int exit) {
 
     /** Runs a command in this process, without a terminal. */
     static Typed muster(Path state, Map<String, String> environment, String... arguments) throws Exception {
+        return muster(state, environment, new ByteArrayOutputStream(), arguments);
+    }
+
+    /** Runs a command whose standard error another thread can read meanwhile. */
+    static Typed muster(Path state, Map<String, String> environment, ByteArrayOutputStream err, String... arguments)
+            throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (PrintStream outStream = new PrintStream(out, true, StandardCharsets.UTF_8);
                 PrintStream errStream = new PrintStream(err, true, StandardCharsets.UTF_8)) {
             Terminal terminal = new Terminal(outStream, errStream, new Style(false), new Style(false), false, false);

@@ -41,6 +41,8 @@ public final class ExamSession {
 
     /** Holds the exam. */
     public ExamRecord hold() throws InterruptedException {
+        // The evidence begins before the clock does, and so must the commands that explain it.
+        Instant opened = Instant.now();
         AttendedRun.Result observed = cluster.observe(
                 Observation.EXAM.drill(length, LabSite.POSTGRES, List.of(LabSite.ETCD)),
                 unattended ? this::solve : this::attendCandidate);
@@ -56,7 +58,7 @@ public final class ExamSession {
                 incomplete.isPresent() ? observed.findings().exit() : passed ? 0 : FAILED,
                 grades,
                 Duration.ofSeconds(Duration.between(observed.start(), ended).toSeconds()),
-                cluster.typedSince(observed.start()));
+                cluster.typedSince(opened));
     }
 
     private void solve(Instant start, LiveLine line) throws InterruptedException {

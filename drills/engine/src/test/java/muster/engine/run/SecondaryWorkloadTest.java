@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.FakeStore;
@@ -74,13 +75,16 @@ class SecondaryWorkloadTest {
 
     @Test
     void lostWriteOfSecondaryStore_breaksDrill() throws Exception {
-        secondary.forget(op -> op == 5);
+        // Reads have ids too, so a fixed id is not always that of a write.
+        AtomicLong forgotten = new AtomicLong(-1);
+        secondary.forget(op -> forgotten.compareAndSet(-1, op));
         Rehearsal rehearsal = new Rehearsal(folder);
 
         Rehearsal.Judged run = run(rehearsal, rehearsal::obey);
 
         assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo("broken");
-        assertThat(run.by("secondary-lost-writes").witness()).anyMatch(line -> line.startsWith("etcd: write 5 "));
+        assertThat(run.by("secondary-lost-writes").witness())
+                .anyMatch(line -> line.startsWith("etcd: write %d ".formatted(forgotten.get())));
         assertThat(run.findings().accounts().lost()).isZero();
         assertThat(run.findings().exit()).isEqualTo(1);
     }
