@@ -93,5 +93,12 @@ check "a drill on a degraded lab is refused" all 'ended 3' 'said "m1 does not an
 muster lab down
 check "the lab goes down, and no process of it is left" all 'ended 0' no_lab
 
+for store in etcd postgres; do
+    muster observe --throughput --store "$store" -o json
+    check "the throughput of $store is measured" all 'ended 0' 'printed "Throughput: at least [1-9].* writes per second"' no_lab
+done
+muster observe --throughput --site home
+check "no site is overloaded" all 'ended 64' 'said "cannot be"'
+
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]

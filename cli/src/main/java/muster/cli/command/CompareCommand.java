@@ -65,23 +65,23 @@ public final class CompareCommand implements Callable<Integer> {
             throw UserException.usage(
                     ErrorMessage.of("same-store-twice", "both stores are the same"), "muster compare postgres etcd");
         }
-        StoreComparison contrast = StoreComparison.of(left.name(), right.name(), judged(context));
+        StoreComparison comparison = StoreComparison.of(left.name(), right.name(), judged(context));
         Terminal terminal = context.terminal();
         try {
             Path folder = context.state().comparisons().resolve("%s-%s".formatted(left.name(), right.name()));
             List<Path> pages =
-                    ComparisonPages.write(contrast, folder, context.state().runs());
+                    ComparisonPages.write(comparison, folder, context.state().runs());
             terminal.out()
                     .print(
                             format.json()
-                                    ? Codec.writeIndented(contrast) + "\n"
+                                    ? Codec.writeIndented(comparison) + "\n"
                                     : new ComparisonScreen(terminal.outStyle())
-                                            .show(contrast, context.shorten(pages.getLast())));
+                                            .show(comparison, context.shorten(pages.getLast())));
             terminal.out().flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return contrast.missing().isEmpty() ? Exit.OK : Exit.UNDECIDED;
+        return comparison.missing().isEmpty() ? Exit.OK : Exit.UNDECIDED;
     }
 
     /** Returns every run with a report, newest first. */

@@ -2,6 +2,7 @@ package muster.cli.command;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliContext;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
             "If a server fails meanwhile, the report infers when, as an interval.",
             "",
             "  muster observe --for 1m",
+            "  muster observe --throughput --store postgres",
             "  muster observe --store postgres --site old"
         })
 public final class ObserveCommand implements Callable<Integer> {
@@ -39,7 +41,10 @@ public final class ObserveCommand implements Callable<Integer> {
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
     @Option(names = "--for", paramLabel = "DURATION", description = "Duration, such as 30s or 2m (default: 30s).")
-    private String length = "30s";
+    private @Nullable String duration;
+
+    @Option(names = "--throughput", description = "Write as fast as the store acknowledges, for 5 s. Only in the lab.")
+    private boolean throughput;
 
     @Mixin
     private LabFlags lab = new LabFlags();
@@ -77,8 +82,17 @@ public final class ObserveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        // A real cluster would be overloaded, and the history of a longer run would not fit into memory.
+        if (throughput && (site != null || duration != null)) {
+            throw UserException.usage(
+                    ErrorMessage.of(
+                            "flags-exclude-each-other",
+                            "--throughput runs for 5 s in the lab, and cannot be combined with --site or --for"),
+                    "muster observe --throughput");
+        }
+        String length = Objects.requireNonNullElse(duration, throughput ? "5s" : "30s");
         Duration watched = DurationFormat.parse(length)
-                .filter(duration -> !duration.isZero() && duration.compareTo(LONGEST) <= 0)
+                .filter(parsed -> !parsed.isZero() && parsed.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> UserException.usage(
                         ErrorMessage.of("invalid-duration", "--for: %s is not a duration between 1s and 30m", length),
                         "muster observe --for 30s"));
@@ -87,7 +101,7 @@ public final class ObserveCommand implements Callable<Integer> {
                     ErrorMessage.of("unknown-store", "--store: %s is not etcd or postgres", store),
                     "muster observe --store postgres");
         }
-        Drill drill = Observation.OBSERVE.drill(watched, store, List.of());
+        Drill drill = (throughput ? Observation.THROUGHPUT : Observation.OBSERVE).drill(watched, store, List.of());
         DrillCommandRunner recorder =
                 new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, null), metrics);
         String text = "# observed for " + length + "\n";

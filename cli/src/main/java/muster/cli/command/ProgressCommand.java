@@ -152,7 +152,8 @@ public final class ProgressCommand implements Callable<Integer> {
         }
         if (item.done()) {
             String first = item.evidence().getFirst();
-            return first.length() > DETAIL ? first.substring(0, DETAIL - 1) + "…" : first;
+            // The end has the date of a run, or the name of a file.
+            return first.length() > DETAIL ? "…" + first.substring(first.length() - DETAIL + 1) : first;
         }
         return item.needed() == 1
                 ? item.command()

@@ -20,19 +20,20 @@ public final class ComparisonScreen {
     /**
      * Returns the text to print.
      *
-     * @param contrast the comparison
+     * @param comparison the comparison
      * @param page the path of the page with the details
      */
-    public String show(StoreComparison contrast, String page) {
+    public String show(StoreComparison comparison, String page) {
         StringBuilder screen = new StringBuilder();
-        for (StoreComparison.Answer answer : contrast.answers()) {
+        for (StoreComparison.Answer answer : comparison.answers()) {
             screen.append(style.strong(answer.question())).append('\n');
             Paragraph.wrap(answer.text(), Paragraph.COLUMNS)
                     .forEach(line -> screen.append(line).append('\n'));
             screen.append('\n');
         }
-        screen.append(style.strong("Time without an acknowledged write")).append('\n');
-        PageTable overview = ComparisonView.overview(contrast);
+        screen.append(style.strong("Speed, and the time without an acknowledged write in each failure"))
+                .append('\n');
+        PageTable overview = ComparisonView.overview(comparison);
         TextTable table = new TextTable(false, false)
                 .row(overview.columns().stream().skip(1).map(Column::title).toArray(String[]::new));
         for (Row row : overview.rows()) {
@@ -46,7 +47,8 @@ public final class ComparisonScreen {
                     "  %s\n  %s\n".formatted(overview.rows().get(i - 1).head().text(), lines.get(i)));
         }
         screen.append('\n');
-        contrast.missing()
+        comparison
+                .missing()
                 .forEach(command -> screen.append("  not measured   ")
                         .append(Paragraph.line(command))
                         .append('\n'));

@@ -22,19 +22,19 @@ public final class ComparisonPages {
     /**
      * Writes {@code comparison.json}, {@code comparison.md} and {@code comparison.html}.
      *
-     * @param contrast the comparison
+     * @param comparison the comparison
      * @param folder the folder for the files; it is created if necessary
      * @param runs the folder of all runs, to which the pages link
      * @return the files, in this order
      * @throws IOException if a file cannot be written
      */
-    public static List<Path> write(StoreComparison contrast, Path folder, Path runs) throws IOException {
+    public static List<Path> write(StoreComparison comparison, Path folder, Path runs) throws IOException {
         Files.createDirectories(folder);
         ComparisonView view = ComparisonView.of(
-                contrast,
+                comparison,
                 folder.toAbsolutePath().relativize(runs.toAbsolutePath()).toString());
         return List.of(
-                PageFile.put(folder.resolve("comparison.json"), Codec.writeIndented(contrast) + "\n"),
+                PageFile.put(folder.resolve("comparison.json"), Codec.writeIndented(comparison) + "\n"),
                 PageFile.put(folder.resolve("comparison.md"), MARKDOWN.fill(view, MarkdownPage.HELPERS)),
                 PageFile.put(folder.resolve("comparison.html"), WEB.fill(view, Map.of())));
     }

@@ -40,7 +40,8 @@ final class MarkdownTable {
     }
 
     private static String text(Cell cell) {
-        return Markdown.escape(cell.text());
+        String text = Markdown.escape(cell.text());
+        return cell.link().isEmpty() ? text : "[%s](%s)".formatted(text, cell.link());
     }
 
     /** Returns the notes, which follow the table because they are too long for a column. */

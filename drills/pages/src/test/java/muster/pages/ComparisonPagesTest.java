@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.report.Findings;
+import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.SampleEvidence;
 import muster.engine.report.comparison.JudgedRun;
 import muster.engine.report.comparison.StoreComparison;
@@ -19,10 +20,10 @@ class ComparisonPagesTest {
     @Test
     void figures_linkToTheirRuns(@TempDir Path state) throws Exception {
         Findings findings = SampleEvidence.report().findings();
-        StoreComparison contrast = StoreComparison.of("postgres", "etcd", List.of(new JudgedRun(RUN, findings)));
+        StoreComparison comparison = StoreComparison.of("postgres", "etcd", List.of(new JudgedRun(RUN, findings)));
         Path folder = state.resolve("comparisons").resolve("postgres-etcd");
 
-        List<Path> pages = ComparisonPages.write(contrast, folder, state.resolve("runs"));
+        List<Path> pages = ComparisonPages.write(comparison, folder, state.resolve("runs"));
 
         assertThat(pages)
                 .extracting(Path::getFileName)
@@ -33,5 +34,29 @@ class ComparisonPagesTest {
         assertThat(Files.readString(pages.get(2)))
                 .contains("href=\"" + link + "\"")
                 .contains("100/1000 ms");
+    }
+
+    @Test
+    void latencyAndThroughput_linkToTheirOwnRuns(@TempDir Path state) throws Exception {
+        StoreComparison comparison = StoreComparison.of(
+                "postgres",
+                "etcd",
+                List.of(
+                        new JudgedRun(
+                                "throughput/1",
+                                SampleEvidence.observation(
+                                        "throughput", 0, new MeasuredThroughput(32, 900, 2_000_000_000))),
+                        new JudgedRun("observe/1", SampleEvidence.observation("observe", 0, null))));
+
+        List<Path> pages = ComparisonPages.write(comparison, state.resolve("comparison"), state.resolve("runs"));
+
+        assertThat(Files.readString(pages.get(1)))
+                .contains(
+                        "[at least 450 writes/s](../runs/throughput/1/report.html)",
+                        "s](../runs/observe/1/report.html)");
+        assertThat(Files.readString(pages.get(2)))
+                .contains(
+                        "<a href=\"../runs/throughput/1/report.html\">at least 450 writes/s",
+                        "<a href=\"../runs/observe/1/report.html\">median ");
     }
 }

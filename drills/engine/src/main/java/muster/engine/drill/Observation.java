@@ -12,6 +12,8 @@ public enum Observation {
     /** A run of {@code muster observe}. */
     OBSERVE("observe", "Watching, breaking nothing", 9, 200),
 
+    /** A run of {@code muster observe --throughput}. It inserts, so that no write waits for the lock on another's row. */
+    THROUGHPUT("throughput", "Writing as fast as the store acknowledges", 32, 1_000),
     /** An exam. Its small load lets the evidence of an hour fit into memory. */
     EXAM("exam", "An exam", 4, 40),
 
@@ -39,6 +41,15 @@ public enum Observation {
     /** Finds the observation with the name of a run's drill; empty if a file describes that drill. */
     public static Optional<Observation> named(String drill) {
         return Stream.of(values()).filter(each -> each.word.equals(drill)).findFirst();
+    }
+
+    /** Returns the command that makes such a run on a store. */
+    public String command(String store) {
+        return switch (this) {
+            case OBSERVE -> "muster observe --store " + store;
+            case THROUGHPUT -> "muster observe --throughput --store " + store;
+            case EXAM, PRACTICE -> "muster " + word;
+        };
     }
 
     /**
@@ -71,11 +82,19 @@ public enum Observation {
                 "Whatever happens meanwhile is seen from a client's side.",
                 List.of("observation"),
                 store,
-                new Workload(clients, callsPerSecond, 16, 50, 0, Duration.ofSeconds(1)),
+                workload(),
                 timeline,
                 List.of(),
                 RUNBOOK,
                 secondaryStores,
                 DrillDecision.acceptance(name).measuredBy(word));
+    }
+
+    private Workload workload() {
+        return switch (this) {
+            case OBSERVE, EXAM, PRACTICE -> new Workload(clients, callsPerSecond, 16, 50, 0, Workload.DEADLINE_LIMIT);
+            case THROUGHPUT ->
+                new Workload(Workload.Kind.INSERT, clients, callsPerSecond, 16, 0, 0, 0, Workload.DEADLINE_LIMIT, true);
+        };
     }
 }

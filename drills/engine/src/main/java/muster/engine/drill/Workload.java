@@ -3,7 +3,7 @@ package muster.engine.drill;
 import java.time.Duration;
 
 /**
- * An open-loop load of reads and writes.
+ * A load of reads and writes.
  *
  * @param kind the kind of data to read and write
  * @param clients the number of clients that share the load, each connected to one member
@@ -14,6 +14,8 @@ import java.time.Duration;
  * @param localReadsPercent the percentage of calls that read the local state of the client's own member
  * @param swapsPercent the percentage of calls that are compare-and-sets on a register; the remaining calls are writes
  * @param deadline how long a client waits for a response; at most 1 s
+ * @param closedLoop true if each client sends its next call as soon as the last one has ended. That measures throughput, but not an outage.
+ *     The rate then only sets the length of the warm-up
  */
 public record Workload(
         Kind kind,
@@ -23,7 +25,8 @@ public record Workload(
         int readsPercent,
         int localReadsPercent,
         int swapsPercent,
-        Duration deadline) {
+        Duration deadline,
+        boolean closedLoop) {
 
     /** The kind of data to read and write. */
     public enum Kind {
@@ -41,7 +44,20 @@ public record Workload(
     /** The longest deadline of a call. A longer one would hide how long a client is blocked by a single call. */
     public static final Duration DEADLINE_LIMIT = Duration.ofSeconds(1);
 
-    /** Creates a workload of reads, writes and compare-and-sets on registers. */
+    /** Creates an open-loop workload. */
+    public Workload(
+            Kind kind,
+            int clients,
+            int ratePerSecond,
+            int keys,
+            int readsPercent,
+            int localReadsPercent,
+            int swapsPercent,
+            Duration deadline) {
+        this(kind, clients, ratePerSecond, keys, readsPercent, localReadsPercent, swapsPercent, deadline, false);
+    }
+
+    /** Creates an open-loop workload of reads, writes and compare-and-sets on registers. */
     public Workload(int clients, int ratePerSecond, int keys, int readsPercent, int swapsPercent, Duration deadline) {
         this(Kind.REGISTER, clients, ratePerSecond, keys, readsPercent, 0, swapsPercent, deadline);
     }

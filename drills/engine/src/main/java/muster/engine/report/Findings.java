@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param instrument the precision of the measurements
  * @param lanes each member's role over time
  * @param traffic the calls by kind and outcome
+ * @param throughput the result of a closed loop; null if the load had a fixed rate
  * @param rounds the results of each promotion; empty if the drill started fewer than two
  * @param secondary the results of each secondary store; empty if there is none
  * @param timeline the merged timeline of all stores; empty without secondary stores
@@ -53,6 +54,7 @@ public record Findings(
         Instrument instrument,
         List<Lane> lanes,
         List<Traffic> traffic,
+        @Nullable MeasuredThroughput throughput,
         List<Round> rounds,
         @JsonProperty("beside") List<SecondaryFindings> secondary,
         @JsonProperty("story") List<Moment> timeline,

@@ -47,10 +47,12 @@ public final class Reporter {
         WriteAccounting accounts = WriteAccounting.of(evidence);
         Outage outage = Outage.of(evidence);
         List<String> unhealed = UnrecoveredFaults.remedies(evidence, closedFaults);
+        Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.workload(), evidence);
+        String headline = Headline.of(evidence, verdicts, outage, accounts);
         Findings findings = new Findings(
                 Findings.SCHEMA,
                 ExitCode.of(evidence, verdicts, unhealed),
-                Headline.of(evidence, verdicts, outage, accounts),
+                throughput.map(measured -> headline + " " + measured.sentence()).orElse(headline),
                 evidence.facts(),
                 fault.map(Interval::fromNanos).orElse(0L),
                 endNanos(evidence),
@@ -65,6 +67,7 @@ public final class Reporter {
                 FigureTables.instrument(evidence),
                 MemberLanes.of(evidence),
                 TrafficTable.of(evidence),
+                throughput.orElse(null),
                 Rounds.of(evidence, accounts),
                 SecondaryResults.of(evidence),
                 MergedTimeline.of(evidence, fault.map(Interval::fromNanos).orElse(0L)),

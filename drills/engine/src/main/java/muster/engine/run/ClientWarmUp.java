@@ -27,7 +27,7 @@ final class ClientWarmUp {
     /** If calls still fail then, the cluster does not serve, and the first step reports that. */
     static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(50);
+    static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(50);
 
     private final LongSupplier clock;
     private final BooleanSupplier stopped;

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * with a deadline. If too many calls are in flight, further ones are dropped and counted, but never sent late. Calls are not retried.
  *
  * <p>A closed loop would wait for the first call that hangs, and would report the duration of that call as the duration of the outage.
+ * Only the measurement of throughput uses one.
  */
 final class LoadGenerator implements AutoCloseable {
 
@@ -100,12 +101,19 @@ final class LoadGenerator implements AutoCloseable {
         for (ClientSession session : localSessions) {
             warmUp(session, LOCAL_READS_PER_SECOND, operations::local);
         }
-        schedules.add(
-                Thread.ofPlatform().daemon().name("load").start(() -> keep(workload.ratePerSecond(), this::next)));
+        if (workload.closedLoop()) {
+            sessions.forEach(
+                    session -> schedules.add(Thread.ofVirtual().name("load").start(() -> sendBackToBack(session))));
+        } else {
+            schedules.add(Thread.ofPlatform()
+                    .daemon()
+                    .name("load")
+                    .start(() -> sendAtRate(workload.ratePerSecond(), this::next)));
+        }
         schedules.add(Thread.ofPlatform()
                 .daemon()
                 .name("local-reads")
-                .start(() -> keep(LOCAL_READS_PER_SECOND * localSessions.size(), this::nextLocal)));
+                .start(() -> sendAtRate(LOCAL_READS_PER_SECOND * localSessions.size(), this::nextLocal)));
     }
 
     /** True if the clients are warmed up. From then on, calls are sent at the rate of the load. */
@@ -149,19 +157,32 @@ final class LoadGenerator implements AutoCloseable {
         void send(long dueNanos, long turn, SplittableRandom random);
     }
 
-    private interface Question {
+    private interface CallSource {
         Call next(long id, SplittableRandom random);
     }
 
-    private void warmUp(ClientSession session, double ratePerSecond, Question question) {
+    private void warmUp(ClientSession session, double ratePerSecond, CallSource source) {
         SplittableRandom random = new SplittableRandom();
         warmUp.start(ClientWarmUp.calls(ratePerSecond), () -> {
             inFlight.incrementAndGet();
-            return succeeds(session, clock.getAsLong(), question.next(nextOp.getAndIncrement(), random));
+            return succeeds(session, clock.getAsLong(), source.next(nextOp.getAndIncrement(), random));
         });
     }
 
-    private void keep(int ratePerSecond, Sender sender) {
+    private void sendBackToBack(ClientSession session) {
+        warmUp.join();
+        SplittableRandom random = new SplittableRandom();
+        while (!stopped && failure.get() == null) {
+            inFlight.incrementAndGet();
+            Call call = operations.next(nextOp.getAndIncrement(), session.number, random);
+            if (!succeeds(session, clock.getAsLong(), call)) {
+                // A member that refuses at once would otherwise fill the history.
+                LockSupport.parkNanos(ClientWarmUp.PAUSE_AFTER_FAILURE.toNanos());
+            }
+        }
+    }
+
+    private void sendAtRate(int ratePerSecond, Sender sender) {
         warmUp.join();
         SplittableRandom random = new SplittableRandom();
         long periodNanos = TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
@@ -185,13 +206,13 @@ final class LoadGenerator implements AutoCloseable {
         dispatch(session, dueNanos, id -> operations.local(id, random));
     }
 
-    private void dispatch(ClientSession session, long dueNanos, LongFunction<Call> question) {
+    private void dispatch(ClientSession session, long dueNanos, LongFunction<Call> source) {
         if (inFlight.incrementAndGet() > mostInFlight) {
             inFlight.decrementAndGet();
             shed.incrementAndGet();
             return;
         }
-        Call call = question.apply(nextOp.getAndIncrement());
+        Call call = source.apply(nextOp.getAndIncrement());
         Thread.ofVirtual().start(() -> succeeds(session, dueNanos, call));
     }
 
@@ -232,7 +253,7 @@ final class LoadGenerator implements AutoCloseable {
         liveStats.ended(ended);
         operations.ended(ended);
         if (outcome instanceof Outcome.Unknown) {
-            var _ = answer.thenAccept(late -> heardLate(call.op(), late));
+            var _ = answer.thenAccept(late -> recordLateResponse(call.op(), late));
         } else {
             session.idleProcesses.add(process);
         }
@@ -253,7 +274,7 @@ final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    private void heardLate(long id, Outcome late) {
+    private void recordLateResponse(long id, Outcome late) {
         if (late instanceof Outcome.Unknown) {
             return;
         }

@@ -18,6 +18,7 @@ import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
+import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
@@ -26,6 +27,7 @@ import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
+import muster.engine.history.RunFacts;
 import muster.engine.history.StatusSample;
 import org.jspecify.annotations.Nullable;
 
@@ -250,5 +252,37 @@ public final class SampleEvidence {
                 op.doneNanos(),
                 op.outcome(),
                 null);
+    }
+
+    /** Returns the findings as those of an observation without a failure. */
+    public static Findings observation(String name, int exit, @Nullable MeasuredThroughput throughput) {
+        Findings sample = report().findings();
+        RunFacts facts = Codec.read(
+                RunFacts.class,
+                Codec.write(sample.facts()).replace(sample.facts().drill(), name));
+        return new Findings(
+                sample.schema(),
+                exit,
+                sample.sentence(),
+                facts,
+                0,
+                sample.endNanos(),
+                null,
+                List.of(),
+                List.of(),
+                sample.gaps(),
+                null,
+                sample.accounts(),
+                sample.elections(),
+                sample.prediction(),
+                sample.instrument(),
+                sample.lanes(),
+                sample.traffic(),
+                throughput,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.Check;
@@ -13,11 +14,13 @@ import muster.engine.check.LostWrites;
 import muster.engine.check.SessionGuarantees;
 import muster.engine.check.StalenessBound;
 import muster.engine.drill.Drill;
+import muster.engine.drill.Observation;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Workload;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Operation;
+import muster.engine.report.MeasuredThroughput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,5 +115,23 @@ class WorkloadKindsTest {
         assertThat(run.by("bank").verdict()).isEqualTo("broken");
         assertThat(run.by("bank").why()).contains("transfer %d of client".formatted(halved.get()));
         assertThat(run.by("lost-writes").verdict()).isEqualTo("holds");
+    }
+
+    @Test
+    void closedLoop_countsTheWritesAfterTheWarmUp() throws Exception {
+        Rehearsal rehearsal = new Rehearsal(folder);
+        rehearsal.store.answerAfter(Duration.ofMillis(40));
+
+        Rehearsal.Judged run = run(rehearsal, Observation.THROUGHPUT.drill(Duration.ofSeconds(1), "fake", List.of()));
+
+        MeasuredThroughput throughput = Objects.requireNonNull(run.findings().throughput());
+        // By Little's law, 32 clients that wait 40 ms each cannot exceed this. The warm-up has 79 writes per client.
+        assertThat(throughput.perSecond()).isBetween(1L, 800L);
+        assertThat(throughput.writes())
+                .isLessThanOrEqualTo(run.findings().accounts().acknowledged() - 32 * 79);
+        assertThat(run.findings().sentence())
+                .endsWith("Throughput: at least %d writes per second, with 32 clients."
+                        .formatted(throughput.perSecond()));
+        assertThat(run.findings().accounts().lost()).isZero();
     }
 }

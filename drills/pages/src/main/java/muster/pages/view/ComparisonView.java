@@ -7,7 +7,7 @@ import muster.engine.check.Quantities;
 import muster.engine.history.Codec;
 import muster.engine.history.Timers;
 import muster.engine.report.comparison.DurationSpread;
-import muster.engine.report.comparison.HealthyLatency;
+import muster.engine.report.comparison.HealthyState;
 import muster.engine.report.comparison.ScenarioCost;
 import muster.engine.report.comparison.StoreComparison;
 import org.jspecify.annotations.Nullable;
@@ -31,17 +31,19 @@ public record ComparisonView(
         List<String> reading) {
 
     private static final String NONE = "–";
-    private static final String NOT_MEASURED = "not measured";
 
     private static final List<String> READING = List.of(
             "Each figure is the median over the runs that are named under its table, with the shortest and the longest in brackets.",
+            "A figure in the first table links to its newest run. Latency and throughput are those of that run alone.",
+            "For the throughput, each client sends its next insert when the last one is acknowledged: a transaction of two keys or rows. Muster shares the processors with the"
+                    + " servers, so each store can do more. etcd waits for a majority; the lab's PostgreSQL does not wait for its standby.",
             "The time without an acknowledged write is what clients experienced, measured from outside on one clock.",
-            "A replica of PostgreSQL is not promoted by PostgreSQL: the time until the order is the operator's, or the time that a"
+            "PostgreSQL promotes no standby by itself: the time until the order is the operator's, or the time that a"
                     + " tool takes to detect the failure. The drill waits instead; that time is not a property of the store.",
-            "Two leaders at once are no loss by themselves: in raft the old one can no longer commit. In PostgreSQL both accept writes.",
+            "Two leaders at once are no loss by themselves: in Raft the old one can no longer commit. In PostgreSQL both accept writes.",
             "Diverged writes were acknowledged by the server that lost a split brain, and existed only there.",
             "Recovery is the moment at which the drill had reverted the failure. How long it kept the failure open does not count.",
-            "All servers ran on one machine: compare within this page, not with other pages.");
+            "In the lab, all servers share one machine: compare within this page, not with other pages.");
 
     /**
      * The comparison for one failure.
@@ -66,47 +68,89 @@ public record ComparisonView(
     /**
      * Creates the contents from a comparison.
      *
-     * @param contrast the comparison
+     * @param comparison the comparison
      * @param runs the path from the page to the folder of all runs
      */
-    public static ComparisonView of(StoreComparison contrast, String runs) {
+    public static ComparisonView of(StoreComparison comparison, String runs) {
         return new ComparisonView(
                 "%s and %s under the same failures"
                         .formatted(
-                                contrast.rounds().getFirst().left().name(),
-                                contrast.rounds().getFirst().right().name()),
-                contrast.answers(),
-                overview(contrast),
-                contrast.missing(),
-                contrast.rounds().stream().map(round -> round(round, runs)).toList(),
+                                comparison.rounds().getFirst().left().name(),
+                                comparison.rounds().getFirst().right().name()),
+                comparison.answers(),
+                overview(comparison, runs),
+                comparison.missing(),
+                comparison.rounds().stream().map(round -> round(round, runs)).toList(),
                 READING);
     }
 
-    /** Returns the table with one row for each failure: the median time without an acknowledged write, and what was lost. */
-    public static PageTable overview(StoreComparison contrast) {
+    /**
+     * Returns the table with the healthy state, and for each failure the median time without an acknowledged write and what was lost. A figure
+     * links to its newest run.
+     *
+     * @param runs the path from the page to the folder of all runs
+     */
+    private static PageTable overview(StoreComparison comparison, String runs) {
+        HealthyState left = comparison.healthy().getFirst();
+        HealthyState right = comparison.healthy().getLast();
         PageTable.Builder table = new PageTable.Builder(
-                "",
-                Column.describe(""),
-                Column.describe(contrast.healthy().getFirst().name()),
-                Column.describe(contrast.healthy().getLast().name()));
-        table.row(
-                "No failure: median write",
-                latency(contrast.healthy().getFirst()),
-                latency(contrast.healthy().getLast()));
-        for (StoreComparison.Round round : contrast.rounds()) {
-            table.row(round.scenario().title(), cost(round.left()), cost(round.right()));
+                "", Column.describe(""), Column.describe(left.name()), Column.describe(right.name()));
+        table.row(table.cell(0, "No failure: latency of a write", "", ""), latency(left, runs), latency(right, runs));
+        table.row(table.cell(0, "No failure: throughput", "", ""), throughput(left, runs), throughput(right, runs));
+        for (StoreComparison.Round round : comparison.rounds()) {
+            table.row(
+                    table.cell(0, round.scenario().title(), "", ""),
+                    cost(round.left(), runs),
+                    cost(round.right(), runs));
         }
         return table.build();
     }
 
-    private static String latency(HealthyLatency latency) {
-        return latency.run() == null ? NOT_MEASURED : Quantities.length(latency.writeMedianNanos());
+    /** Returns the table without links, for the terminal and for a file that the user may move. */
+    public static PageTable overview(StoreComparison comparison) {
+        return overview(comparison, "");
+    }
+
+    private static Cell latency(HealthyState state, String runs) {
+        HealthyState.Latency latency = state.latency();
+        if (latency == null) {
+            return notMeasured(state.name());
+        }
+        String text = "median %s, p99 %s"
+                .formatted(Quantities.length(latency.medianNanos()), Quantities.length(latency.p99Nanos()));
+        return new Cell(state.name(), text, "", "", report(runs, latency.run()));
+    }
+
+    private static Cell throughput(HealthyState state, String runs) {
+        HealthyState.WriteRate rate = state.throughput();
+        if (rate == null) {
+            return notMeasured(state.name());
+        }
+        String text = "at least %s writes/s".formatted(Quantities.grouped(rate.perSecond()));
+        return new Cell(state.name(), text, "", "", report(runs, rate.run()));
+    }
+
+    private static Cell cost(ScenarioCost side, String runs) {
+        return side.measured()
+                ? new Cell(
+                        side.name(),
+                        cost(side),
+                        "",
+                        "",
+                        report(runs, side.runs().getFirst()))
+                : notMeasured(side.name());
+    }
+
+    private static Cell notMeasured(String store) {
+        return new Cell(store, "not measured", "", "");
+    }
+
+    private static String report(String runs, String run) {
+        return runs.isEmpty() ? "" : "%s/%s/report.html".formatted(runs, run);
     }
 
     private static String cost(ScenarioCost side) {
-        if (!side.measured()) {
-            return NOT_MEASURED;
-        }
+
         String gap = side.outage();
         if (side.lost() > 0) {
             return "%s, %s lost".formatted(gap, Quantities.grouped(side.lost()));
@@ -119,7 +163,7 @@ public record ComparisonView(
     private static Round round(StoreComparison.Round round, String runs) {
         List<Run> links = Stream.of(round.left(), round.right())
                 .flatMap(side -> side.runs().stream())
-                .map(run -> new Run(run, "%s/%s/report.html".formatted(runs, run)))
+                .map(run -> new Run(run, report(runs, run)))
                 .toList();
         List<String> left = Stream.of(round.left(), round.right())
                 .filter(side -> side.left() > 0)
@@ -145,16 +189,29 @@ public record ComparisonView(
                 String.valueOf(left.runs().size()),
                 String.valueOf(right.runs().size())));
         rows.add(row("timers", timers(left), timers(right)));
-        rows.add(row("without a write", spread(left.gap()), spread(right.gap())));
-        rows.add(row("until promotion ordered", spread(left.ordered()), spread(right.ordered())));
-        rows.add(row("order to first write", spread(left.afterOrder()), spread(right.afterOrder())));
+        rows.add(row("without a write", outage(left), outage(right)));
+
+        rows.add(row("promotion to first write", spread(left.afterOrder()), spread(right.afterOrder())));
         rows.add(row("recovery to redundancy", spread(left.redundancy()), spread(right.redundancy())));
-        rows.add(row("two leaders at once", spread(left.twoLeaders()), spread(right.twoLeaders())));
+        rows.add(row("two leaders at once", twoLeaders(left), twoLeaders(right)));
         rows.add(row("acknowledged, lost", share(left, left.lost()), share(right, right.lost())));
         rows.add(row("only on the losing side", share(left, left.diverged()), share(right, right.diverged())));
         rows.add(row("linearizable", linearizable(left), linearizable(right)));
         rows.forEach(table::row);
         return table.build();
+    }
+
+    private static String outage(ScenarioCost side) {
+        return side.outageAfterWait().orElse(spread(side.gap()));
+    }
+
+    /** Has no duration, because two primaries stay for as long as the drill waits. */
+    private static String twoLeaders(ScenarioCost side) {
+        DurationSpread overlap = side.twoLeaders();
+        if (overlap == null) {
+            return NONE;
+        }
+        return overlap.mostNanos() > 0 ? "yes" : "no";
     }
 
     private static String timers(ScenarioCost side) {

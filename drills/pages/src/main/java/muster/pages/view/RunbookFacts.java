@@ -124,10 +124,10 @@ public final class RunbookFacts {
     public String command() {
         String drill = findings.facts().drill();
         String site = findings.facts().site();
-        if (Observation.named(drill).isPresent()) {
-            return "muster " + drill;
-        }
-        return "muster run " + drill + (site.equals("lab") ? "" : " --site " + site);
+        return Observation.named(drill)
+                        .map(observation -> observation.command(findings.facts().store()))
+                        .orElse("muster run " + drill)
+                + (site.equals("lab") ? "" : " --site " + site);
     }
 
     /** Describes the outcome of all writes in one sentence. */

@@ -1,9 +1,9 @@
 package muster.engine.report.comparison;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import muster.engine.check.Quantities;
-import muster.engine.history.Terminology;
 import muster.engine.report.comparison.StoreComparison.Answer;
 import muster.engine.report.comparison.StoreComparison.Round;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Puts the comparison of PostgreSQL's replication with etcd's Raft into about 300 words. What the stores guarantee comes from their manuals:
  * PostgreSQL, "Log-Shipping Standby Servers"; etcd, "KV API guarantees". All figures are measured.
  *
- * @param healthy the latency of both stores
+ * @param healthy both stores without a failure
  * @param rounds the results for each failure
  */
-record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
+record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
 
     private static final String UNKNOWN = "a time that no run has measured";
 
@@ -32,7 +32,7 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
                         "The members of etcd elect a leader themselves. PostgreSQL promotes no standby: you do, or a tool such as"
                                 + " Patroni."),
                 new Answer("What a failure costs", cost()),
-                new Answer("What it costs without a failure", latency()),
+                new Answer("What it costs without a failure", withoutFailure()),
                 new Answer(
                         "What a client must handle",
                         "Some calls end without an answer, and their writes may have happened. With etcd, repeat them in a"
@@ -68,17 +68,21 @@ record ComparisonText(List<HealthyLatency> healthy, List<Round> rounds) {
                         : ", and what it acknowledges exists only there.");
     }
 
-    private String latency() {
-        return Stream.of("etcd", "postgres")
-                .map(store -> healthy.stream()
-                        .filter(latency -> latency.store().equals(store))
-                        .findFirst()
-                        .filter(latency -> latency.run() != null)
-                        .map(latency -> "%s took %s for the median write"
-                                .formatted(latency.name(), Quantities.length(latency.writeMedianNanos())))
-                        .orElse("%s was not measured".formatted(Terminology.product(store))))
-                .reduce((left, right) -> left + ", " + right + ".")
-                .orElseThrow();
+    private String withoutFailure() {
+        return healthy.stream().map(ComparisonText::describe).collect(Collectors.joining(" "));
+    }
+
+    private static String describe(HealthyState state) {
+        List<String> figures = new ArrayList<>();
+        if (state.latency() != null) {
+            figures.add("took %s for the median write"
+                    .formatted(Quantities.length(state.latency().medianNanos())));
+        }
+        if (state.throughput() != null) {
+            figures.add("handles at least %s per second"
+                    .formatted(Quantities.count(state.throughput().perSecond(), "write")));
+        }
+        return "%s %s.".formatted(state.name(), figures.isEmpty() ? "was not measured" : String.join(" and ", figures));
     }
 
     private ScenarioCost side(Scenario scenario, String store) {

@@ -116,18 +116,22 @@ public record ScenarioCost(
 
     /** Describes the median write outage without the time for which the drill chose to wait, such as "until promotion + 234 ms". */
     public String outage() {
-        if (gap == null) {
-            return "?";
+        return outageAfterWait().orElse(gap == null ? "?" : Quantities.length(gap.medianNanos()));
+    }
+
+    /** Describes the outage for a sentence, such as "for 1.2 s" or "until recovery". */
+    String outageClause() {
+        return outageAfterWait().orElse("for " + outage());
+    }
+
+    /** Describes an outage that lasted until the drill promoted a standby or reverted the fault; empty if it ended by itself. */
+    public Optional<String> outageAfterWait() {
+        if (gap != null && ordered != null && afterOrder != null && gap.medianNanos() > ordered.medianNanos()) {
+            return Optional.of("until promotion + " + Quantities.length(afterOrder.medianNanos()));
         }
-        if (ordered != null && afterOrder != null && gap.medianNanos() > ordered.medianNanos()) {
-            return "until promotion + " + Quantities.length(afterOrder.medianNanos());
-        }
-        if (afterRecovery == null) {
-            return Quantities.length(gap.medianNanos());
-        }
-        return afterRecovery.medianNanos() == 0
-                ? "until recovery"
-                : "until recovery + " + Quantities.length(afterRecovery.medianNanos());
+        return Optional.ofNullable(afterRecovery)
+                .map(DurationSpread::medianNanos)
+                .map(nanos -> nanos == 0 ? "until recovery" : "until recovery + " + Quantities.length(nanos));
     }
 
     /** True if there are runs to compare. */

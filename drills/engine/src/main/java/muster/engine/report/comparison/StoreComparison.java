@@ -11,7 +11,7 @@ import muster.engine.check.Quantities;
  * @param schema {@link #SCHEMA}
  * @param left the first store's name
  * @param right the second store's name
- * @param healthy the latency of each store without a failure, the first store first
+ * @param healthy the latency and the throughput of each store without a failure, the first store first
  * @param rounds the results for each failure
  * @param answers the differences in words
  */
@@ -19,12 +19,12 @@ public record StoreComparison(
         String schema,
         String left,
         String right,
-        List<HealthyLatency> healthy,
+        List<HealthyState> healthy,
         List<Round> rounds,
         List<Answer> answers) {
 
     /** The name and version of this record's format. */
-    public static final String SCHEMA = "muster.compare/2";
+    public static final String SCHEMA = "muster.compare/3";
 
     public StoreComparison {
         healthy = List.copyOf(healthy);
@@ -62,16 +62,14 @@ public record StoreComparison(
             ScenarioCost other = ScenarioCost.of(right, scenario.drill(right), runs);
             rounds.add(new Round(scenario, one, other, "%s %s".formatted(sentence(one), sentence(other))));
         }
-        List<HealthyLatency> healthy = List.of(HealthyLatency.of(left, runs), HealthyLatency.of(right, runs));
+        List<HealthyState> healthy = List.of(HealthyState.of(left, runs), HealthyState.of(right, runs));
         return new StoreComparison(SCHEMA, left, right, healthy, rounds, new ComparisonText(healthy, rounds).answers());
     }
 
     /** Returns the commands that measure what a complete comparison lacks. */
     public List<String> missing() {
         return Stream.concat(
-                        healthy.stream()
-                                .filter(latency -> latency.run() == null)
-                                .map(HealthyLatency::command),
+                        healthy.stream().flatMap(state -> state.missing().stream()),
                         rounds.stream()
                                 .flatMap(round -> Stream.of(round.left(), round.right()))
                                 .filter(side -> !side.measured())
@@ -87,7 +85,7 @@ public record StoreComparison(
     }
 
     /**
-     * Describes the write outage. If two primaries accepted writes at the same time, describes how long they did, because the outage alone
+     * Describes the write outage. If two servers led at the same time, says so, because the outage alone
      * would be misleading.
      */
     private static String paused(ScenarioCost side) {
@@ -97,17 +95,9 @@ public record StoreComparison(
         }
         DurationSpread both = side.twoLeaders();
         if (both != null && both.medianNanos() > gap.medianNanos()) {
-            return "had two leaders at once for %s and paused for at most %s"
-                    .formatted(both.describe(), Quantities.length(gap.mostNanos()));
+            return "had two leaders at once, took no write " + side.outageClause();
         }
-        DurationSpread ordered = side.ordered();
-        return "took no write for %s%s"
-                .formatted(
-                        gap.describe(),
-                        ordered == null
-                                ? ""
-                                : " (the order to promote came %s after the failure)"
-                                        .formatted(Quantities.length(ordered.medianNanos())));
+        return "took no write " + side.outageClause();
     }
 
     private static String kept(ScenarioCost side) {

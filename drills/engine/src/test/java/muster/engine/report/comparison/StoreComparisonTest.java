@@ -2,11 +2,14 @@ package muster.engine.report.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.history.Codec;
 import muster.engine.history.Interval;
+import muster.engine.history.Prediction;
 import muster.engine.report.Findings;
+import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +21,10 @@ class StoreComparisonTest {
 
     @Test
     void scenarioCost_summarizesItsRuns() {
-        StoreComparison contrast =
+        StoreComparison comparison =
                 StoreComparison.of("postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", sample)));
 
-        ScenarioCost etcd = contrast.rounds().getFirst().right();
+        ScenarioCost etcd = comparison.rounds().getFirst().right();
         assertThat(etcd.runs()).containsExactly("etcd-leader-kill/1");
         assertThat(Objects.requireNonNull(etcd.gap()).medianNanos()).isBetween(SECOND, SECOND * 6 / 5);
         assertThat(etcd.lost()).isZero();
@@ -32,29 +35,31 @@ class StoreComparisonTest {
 
     @Test
     void scenarioWithoutRuns_isListedAsMissing() {
-        StoreComparison contrast =
+        StoreComparison comparison =
                 StoreComparison.of("postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", sample)));
 
-        assertThat(contrast.missing())
+        assertThat(comparison.missing())
                 .startsWith(
                         "muster observe --store postgres",
+                        "muster observe --throughput --store postgres",
                         "muster observe --store etcd",
+                        "muster observe --throughput --store etcd",
                         "muster run postgres-failover")
                 .contains("muster run etcd-disk-full")
                 .doesNotContain("muster run etcd-leader-kill")
-                .hasSize(11);
-        assertThat(contrast.rounds().getFirst().sentence())
+                .hasSize(13);
+        assertThat(comparison.rounds().getFirst().sentence())
                 .startsWith("PostgreSQL was not measured. etcd took no write");
     }
 
     @Test
     void runWithOpenFaults_isExcludedAndCounted() {
-        StoreComparison contrast = StoreComparison.of(
+        StoreComparison comparison = StoreComparison.of(
                 "postgres",
                 "etcd",
                 List.of(new JudgedRun("etcd-leader-kill/2", exit(4)), new JudgedRun("etcd-leader-kill/1", sample)));
 
-        ScenarioCost etcd = contrast.rounds().getFirst().right();
+        ScenarioCost etcd = comparison.rounds().getFirst().right();
         assertThat(etcd.runs()).containsExactly("etcd-leader-kill/1");
         assertThat(etcd.left()).isEqualTo(1);
     }
@@ -108,7 +113,7 @@ class StoreComparisonTest {
                 .getFirst();
         assertThat(round.right().diverged()).isEqualTo(7);
         assertThat(round.sentence())
-                .contains("etcd had two leaders at once for 12.0 s and paused for at most 1.")
+                .contains("etcd had two leaders at once, took no write for 1.")
                 .endsWith("kept 7 only on the side that lost, where they were salvaged.");
     }
 
@@ -142,11 +147,11 @@ class StoreComparisonTest {
 
     @Test
     void comparison_survivesJsonRoundTrip() {
-        StoreComparison contrast =
+        StoreComparison comparison =
                 StoreComparison.of("postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", sample)));
 
-        assertThat(Codec.read(StoreComparison.class, Codec.writeIndented(contrast)))
-                .isEqualTo(contrast);
+        assertThat(Codec.read(StoreComparison.class, Codec.writeIndented(comparison)))
+                .isEqualTo(comparison);
     }
 
     private static Findings.Lane lane(String member, Findings.Stretch... stretches) {
@@ -181,6 +186,7 @@ class StoreComparisonTest {
                 sample.instrument(),
                 lanes,
                 sample.traffic(),
+                sample.throughput(),
                 sample.rounds(),
                 sample.secondary(),
                 sample.timeline(),
@@ -198,5 +204,51 @@ class StoreComparisonTest {
                 ScenarioCost.of("etcd", "etcd-leader-kill", List.of(new JudgedRun("etcd-leader-kill/1", promoted)));
 
         assertThat(cost.outage()).isEqualTo("until promotion + 250 ms");
+    }
+
+    @Test
+    void outage_leavesOutTheTimeForWhichTheDrillHeldTheFault() {
+        long outageEnd =
+                Objects.requireNonNull(sample.gaps().getFirst().window()).toNanos();
+        Findings held = with(
+                with(
+                        sample,
+                        (Record) sample.facts().prediction(),
+                        new Prediction.UntilHealed(Duration.ofSeconds(1), Duration.ofSeconds(9))),
+                Objects.requireNonNull(sample.fault()),
+                new Interval(sample.zeroNanos(), outageEnd - SECOND / 4));
+
+        StoreComparison.Round round = StoreComparison.of(
+                        "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", held)))
+                .rounds()
+                .getFirst();
+
+        assertThat(round.right().outage()).isEqualTo("until recovery + 250 ms");
+        assertThat(round.sentence()).contains("etcd took no write until recovery + 250 ms");
+    }
+
+    @Test
+    void healthyState_comesFromTheNewestCompleteRunWithoutAFailure() {
+        HealthyState state = HealthyState.of(
+                "etcd",
+                List.of(
+                        new JudgedRun(
+                                "interrupted",
+                                SampleEvidence.observation("throughput", 130, new MeasuredThroughput(32, 1, SECOND))),
+                        new JudgedRun("with a fault", sample),
+                        new JudgedRun(
+                                "newer",
+                                SampleEvidence.observation(
+                                        "throughput", 0, new MeasuredThroughput(32, 9_000, 2 * SECOND))),
+                        new JudgedRun(
+                                "older",
+                                SampleEvidence.observation("throughput", 0, new MeasuredThroughput(32, 7, SECOND)))));
+
+        assertThat(state.throughput()).isEqualTo(new HealthyState.WriteRate("newer", 32, 4_500));
+        assertThat(state.missing()).containsExactly("muster observe --store etcd");
+    }
+
+    private static Findings with(Findings findings, Record part, Record replacement) {
+        return Codec.read(Findings.class, Codec.write(findings).replace(Codec.write(part), Codec.write(replacement)));
     }
 }
