@@ -155,4 +155,15 @@ final class HostsTest {
         assertThat(flat(muster("plan", "etcd-leader-kill", "--site", "old")))
                 .contains("SSH access to the hosts of old is not configured");
     }
+
+    @Test
+    void allowingAnUnsupportedFault_changesNothing() throws Exception {
+        remember("");
+        for (String fault : List.of("kil", "node-loss")) {
+            Typed allow = muster("site", "allow", "old", "--faults", "stop," + fault);
+            assertThat(allow.exit()).isEqualTo(64);
+            assertThat(flat(allow)).contains("old has no fault \"%s\"".formatted(fault), "kill, stop");
+        }
+        assertThat(muster("run", "etcd-leader-kill", "--site", "old").err()).contains("drills are not allowed on old");
+    }
 }

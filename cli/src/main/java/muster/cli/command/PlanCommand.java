@@ -7,7 +7,6 @@ import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
 import muster.cli.flags.SiteFlags;
-import muster.cli.run.LabSession;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
 import muster.engine.history.Codec;
@@ -20,6 +19,7 @@ import muster.sites.HostCluster;
 import muster.sites.OpenCluster;
 import muster.sites.RegisteredSite;
 import muster.sites.SiteCluster;
+import muster.sites.SiteDrills;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -62,7 +62,7 @@ public final class PlanCommand implements Callable<Integer> {
         Drill script = context.drills().find(drill).drill();
         if (!site.given()) {
             pods.refuseWithoutSite();
-            LabSession.requireLabStore("plan", script);
+            SiteDrills.requireLab("plan", script);
         }
         Terminal terminal = context.terminal();
         try (OpenCluster cluster = site.given()

@@ -11,6 +11,7 @@ import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
 import muster.cli.run.SiteSession;
+import muster.sites.SiteDrills;
 import muster.sites.recovery.Preflight;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,7 +85,7 @@ public final class RunCommand implements Callable<Integer> {
                     .inside(script.drill(), cluster -> recorder.record(script.drill(), script.text(), cluster));
         }
         pods.refuseWithoutSite();
-        LabSession.requireLabStore("run", script.drill());
+        SiteDrills.requireLab("run", script.drill());
         Preflight.require(context.sites());
         LabSession session = new LabSession(context, lab, keep, script.drill());
         return session.inside(cluster -> recorder.record(script.drill(), script.text(), cluster));

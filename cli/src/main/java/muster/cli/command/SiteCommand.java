@@ -2,9 +2,7 @@ package muster.cli.command;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,11 +22,13 @@ import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.SiteSnapshot;
 import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
+import muster.sites.SiteDrills;
 import muster.sites.cleanup.SiteRemoval;
 import muster.sites.doctor.HostRegistration;
 import muster.sites.recovery.UnregisteredCluster;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
+import muster.sites.registry.SiteFaultPolicy;
 import muster.sites.registry.SiteRegistry;
 import muster.sites.status.SiteStatusCollector;
 import org.jspecify.annotations.Nullable;
@@ -290,6 +290,7 @@ public final class SiteCommand implements Callable<Integer> {
             SiteEntry entry = cli.sites().registry().find(name);
             requireNodes();
             requireHours();
+            SiteDrills.requireFaults(entry, faults);
             @Nullable
             String zone = hours == null ? null : ZoneId.systemDefault().getId();
             SiteEntry allowed = entry.with(new SiteEntry.Allowance(nodes, faults, hours, zone));
@@ -319,23 +320,11 @@ public final class SiteCommand implements Callable<Integer> {
         }
 
         private void requireHours() {
-            String given = hours;
-            if (given == null) {
-                return;
-            }
-            try {
-                String[] ends = given.split("-", -1);
-                if (ends.length == 2 && !LocalTime.parse(ends[0]).equals(LocalTime.parse(ends[1]))) {
-                    return;
-                }
-            } catch (DateTimeParseException e) {
+            if (hours != null && !SiteFaultPolicy.isTimeRange(hours)) {
                 throw UserException.usage(
-                        ErrorMessage.of("invalid-hours", "--hours: %s is not a time range", given),
+                        ErrorMessage.of("invalid-hours", "--hours: %s is not a time range", hours),
                         "use a range such as --hours 09:00-17:00");
             }
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-hours", "--hours: %s is not a time range", given),
-                    "use a range such as --hours 09:00-17:00");
         }
     }
 

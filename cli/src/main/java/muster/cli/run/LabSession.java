@@ -4,14 +4,10 @@ import java.util.Optional;
 import muster.cli.context.CliContext;
 import muster.cli.context.Exit;
 import muster.cli.flags.LabFlags;
-import muster.engine.command.ErrorMessage;
-import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.history.UserException;
 import muster.lab.Lab;
 import muster.lab.LabFacts;
 import muster.sites.OpenCluster;
-import muster.sites.SiteDrills;
 import muster.sites.lab.EphemeralLab;
 
 /**
@@ -41,21 +37,6 @@ public final class LabSession {
         this.flags = flags;
         this.keep = keep;
         this.drill = drill;
-    }
-
-    /**
-     * Rejects a drill that no lab can run, before a lab is started for it.
-     *
-     * @param command the subcommand for the suggestion, such as {@code run}
-     * @param drill the drill
-     * @throws UserException if the drill needs a K3s cluster
-     */
-    public static void requireLabStore(String command, Drill drill) {
-        if (!SiteDrills.runsInLab(drill)) {
-            throw new UserException(
-                    ErrorMessage.of("drill-needs-k3s", "%s needs a K3s cluster", drill.name()),
-                    Suggestion.of("muster %s %s --site NAME", command, drill.name()));
-        }
     }
 
     public int inside(Inside inside) throws InterruptedException {

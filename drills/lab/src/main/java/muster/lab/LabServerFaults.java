@@ -8,6 +8,7 @@ import muster.engine.cluster.RetainedData;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.UserException;
@@ -50,17 +51,16 @@ final class LabServerFaults {
                         command("lost", member),
                         command("rejoin-and-clean", member),
                         command("restored", member));
-            case ResolvedFault.LoseDisk _ -> throw LabSite.noDisk(member);
-            case ResolvedFault.Reboot _, ResolvedFault.PowerCut _ -> throw LabSite.noReboot(member);
-            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw LabSite.noSharedNode(member);
-            case ResolvedFault.Switchover _ -> throw LabSite.noManager(member);
-            case ResolvedFault.ByHand _ -> throw LabSite.noTimer(member);
             case ResolvedFault.FillDisk _ -> disks.fill(member);
-            case ResolvedFault.FillQuota _ ->
-                throw new UserException(
-                        ErrorMessage.of("no-quota", "%s: PostgreSQL has no space quota of its own", member.name()),
-                        "choose another drill: muster drills");
             case ResolvedFault.ClockJump jump -> clocks(jump);
+            case ResolvedFault.LoseDisk _,
+                    ResolvedFault.Reboot _,
+                    ResolvedFault.PowerCut _,
+                    ResolvedFault.LoseNode _,
+                    ResolvedFault.PartNode _,
+                    ResolvedFault.Switchover _,
+                    ResolvedFault.ByHand _,
+                    ResolvedFault.FillQuota _ -> throw FaultSupport.LAB_POSTGRES.refusal(fault);
         };
     }
 

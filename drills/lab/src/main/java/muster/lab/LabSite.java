@@ -14,6 +14,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
@@ -191,25 +192,12 @@ public final class LabSite implements Site {
             case ResolvedFault.Impair impair ->
                 answering(impair.member(), filters.impair(impair, others(impair.member())));
             case ResolvedFault.Cut cut -> answering(cut.member(), filters.cut(cut));
-            case ResolvedFault.Configure configure ->
-                throw new UserException(
-                        ErrorMessage.of(
-                                "action-not-possible",
-                                "%s: etcd cannot change its settings while it runs",
-                                configure.member().name()),
-                        "choose another drill: muster drills");
             case ResolvedFault.LoseData lose ->
                 new FaultScripts(
                         replace("lose", lose.member()),
                         replace("lost", lose.member()),
                         replace("rejoin-and-clean", lose.member()),
                         replace("is-voter", lose.member()));
-            case ResolvedFault.LoseDisk lose -> throw noDisk(lose.member());
-            case ResolvedFault.Reboot reboot -> throw noReboot(reboot.member());
-            case ResolvedFault.PowerCut cut -> throw noReboot(cut.member());
-            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ -> throw noSharedNode(fault.member());
-            case ResolvedFault.Switchover _ -> throw noManager(fault.member());
-            case ResolvedFault.ByHand _ -> throw noTimer(fault.member());
             case ResolvedFault.FillQuota fill ->
                 new FaultScripts(
                         quota("fill", fill.member()),
@@ -217,13 +205,15 @@ public final class LabSite implements Site {
                         quota("free", fill.member()),
                         quota("has-space", fill.member()));
             case ResolvedFault.FillDisk fill -> disks.fill(fill.member());
-            case ResolvedFault.ClockJump jump ->
-                throw new UserException(
-                        ErrorMessage.of(
-                                "no-own-clock",
-                                "%s: the lab cannot give etcd another clock: Go programs ask the kernel for the time, so libfaketime has no effect",
-                                jump.member().name()),
-                        "choose another drill: muster drills");
+            case ResolvedFault.Configure _,
+                    ResolvedFault.LoseDisk _,
+                    ResolvedFault.Reboot _,
+                    ResolvedFault.PowerCut _,
+                    ResolvedFault.LoseNode _,
+                    ResolvedFault.PartNode _,
+                    ResolvedFault.Switchover _,
+                    ResolvedFault.ByHand _,
+                    ResolvedFault.ClockJump _ -> throw FaultSupport.LAB_ETCD.refusal(fault);
         };
     }
 
@@ -235,43 +225,6 @@ public final class LabSite implements Site {
                         "%s: the permanent loss of a disk is supported on K3s clusters only",
                         member.name()),
                 "choose another drill: muster drills");
-    }
-
-    static UserException noReboot(Member member) {
-        return new UserException(
-                ErrorMessage.of(
-                        "fault-needs-k3s",
-                        "%s: a node of the lab is a network namespace, which cannot be restarted or switched off",
-                        member.name()),
-                "run it on a cluster: muster run DRILL --site NAME");
-    }
-
-    static UserException noManager(Member member) {
-        return new UserException(
-                ErrorMessage.of(
-                        "no-manager",
-                        "%s: no manager such as Patroni runs the lab's servers, so there is no switchover to request",
-                        member.name()),
-                "muster run postgres-switchover, or on a cluster that Patroni keeps: muster run DRILL --site NAME --statefulset NAMESPACE/NAME");
-    }
-
-    static UserException noTimer(Member member) {
-        return new UserException(
-                ErrorMessage.of(
-                        "fault-not-possible",
-                        "%s: the lab has no recovery timers for faults that a person causes",
-                        member.name()),
-                "start its stopped servers: muster lab up");
-    }
-
-    /** Each of its nodes holds one server and nothing else. */
-    static UserException noSharedNode(Member member) {
-        return new UserException(
-                ErrorMessage.of(
-                        "fault-not-possible",
-                        "%s: a node of the lab has one server, so nothing else fails with it",
-                        member.name()),
-                "run it on a cluster: muster run DRILL --site NAME");
     }
 
     private LabServerFaults serverFaults() {

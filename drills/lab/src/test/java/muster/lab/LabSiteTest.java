@@ -14,6 +14,8 @@ import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
+import muster.engine.fault.FaultSupport;
+import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -192,5 +194,10 @@ final class LabSiteTest extends SiteContract {
 
     private Shell.Result run(Member member, ShellCommand command) throws InterruptedException {
         return site().shell(member.node()).run(command, AMPLE);
+    }
+
+    @Test
+    void refusals_matchTheSupportTable() throws ReflectiveOperationException {
+        SampleFaults.assertSupport(site(), FaultSupport.LAB_ETCD);
     }
 }

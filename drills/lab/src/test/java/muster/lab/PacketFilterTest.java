@@ -278,7 +278,7 @@ final class PacketFilterTest {
     void clockJump_isRefusedForEtcd() {
         assertThatThrownBy(() -> site.scripts(new ResolvedFault.ClockJump(one, Duration.ofMinutes(5))))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "no-own-clock");
+                .hasFieldOrPropertyWithValue("code", "fault-not-possible");
     }
 
     private static Lab lab() {

@@ -7,6 +7,8 @@ import java.time.Duration;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
+import muster.engine.fault.FaultSupport;
+import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,5 +67,10 @@ final class ServerSiteTest extends SiteContract {
         assertThat(site().members().get(1).client()).hasToString("postgresql://198.18.1.22:5432/muster");
         assertThat(site().nodes()).containsExactly("p1", "p2", "p3");
         assertThat(site().timers()).isNull();
+    }
+
+    @Test
+    void refusals_matchTheSupportTable() throws ReflectiveOperationException {
+        SampleFaults.assertSupport(site(), FaultSupport.LAB_POSTGRES);
     }
 }

@@ -1,22 +1,21 @@
 package muster.sites;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
+import muster.engine.fault.FaultSupport;
+import muster.engine.history.UserException;
 import muster.lab.LabSite;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 
 /** Selects the drills that a site can run, based only on its kind and its allowed faults. The plan of a drill checks the rest. */
 public final class SiteDrills {
-
-    private static final Set<String> NEED_CLUSTER =
-            Set.of("reboot", "power-cut", "node-loss", "node-partition", "lose-disk", "switchover");
-    private static final Set<String> NOT_ON_HOSTS = Set.of("quota-full", "disk-full", "lose-data");
-    private static final Set<String> NOT_IN_PODS = Set.of("disk-full", "clock-jump");
 
     private SiteDrills() {}
 
@@ -38,28 +37,88 @@ public final class SiteDrills {
                 : able.and(drill -> allowance.faults().containsAll(faults(drill)));
     }
 
-    /** True if a lab can run the drill. Labs have no Kubernetes, and their nodes are network namespaces. */
-    public static boolean runsInLab(Drill drill) {
-        return LabSite.STORES.contains(drill.store())
-                && drill.secondaryStores().isEmpty()
-                && hasNone(drill, NEED_CLUSTER);
+    /**
+     * Rejects a drill that no lab can run, before a lab is started for it.
+     *
+     * @param command the subcommand for the suggestion, such as {@code run}
+     * @throws UserException if the drill needs a K3s cluster, or has a fault that its store does not support
+     */
+    public static void requireLab(String command, Drill drill) {
+        if (runsInLab(drill)) {
+            return;
+        }
+        Optional<String> why = drill.injects().stream()
+                .flatMap(inject -> lab(drill).whyNot(inject.fault()).stream())
+                .findFirst();
+        if (why.isPresent() && !runsOnK3s(drill)) {
+            throw new UserException(
+                    ErrorMessage.of("fault-not-possible", "%s: %s", drill.name(), why.get()),
+                    "muster drills --site lab");
+        }
+        throw new UserException(
+                ErrorMessage.of("drill-needs-k3s", "%s needs a K3s cluster", drill.name()),
+                Suggestion.of("muster %s %s --site NAME", command, drill.name()));
+    }
+
+    /**
+     * Checks the faults that an operator wants to allow.
+     *
+     * @throws UserException if no server of the site supports one of them
+     */
+    public static void requireFaults(SiteEntry site, List<String> faults) {
+        List<String> supported = serverKinds(site)
+                .flatMap(kind -> kind.faults().stream())
+                .distinct()
+                .toList();
+        for (String fault : faults) {
+            if (!supported.contains(fault)) {
+                throw UserException.usage(
+                        ErrorMessage.of(
+                                "unknown-fault",
+                                "--faults: %s has no fault \"%s\". Faults: %s",
+                                site.name(),
+                                fault,
+                                String.join(", ", supported)),
+                        Suggestion.of("muster drills --site %s", site.name()));
+            }
+        }
+    }
+
+    private static Stream<FaultSupport> serverKinds(SiteEntry site) {
+        PlainHosts hosts = site.hosts();
+        if (hosts == null) {
+            return Stream.of(FaultSupport.K3S_SERVER, FaultSupport.POD, FaultSupport.MANAGED_POD);
+        }
+        return Stream.concat(
+                hosts.etcd().stream().map(_ -> FaultSupport.HOST_ETCD),
+                hosts.postgres().stream().map(_ -> FaultSupport.HOST_POSTGRES));
+    }
+
+    private static boolean runsInLab(Drill drill) {
+        return LabSite.STORES.contains(drill.store()) && drill.secondaryStores().isEmpty() && runsOn(drill, lab(drill));
+    }
+
+    private static FaultSupport lab(Drill drill) {
+        return drill.store().equals(LabSite.POSTGRES) ? FaultSupport.LAB_POSTGRES : FaultSupport.LAB_ETCD;
     }
 
     private static boolean runsOnK3s(Drill drill) {
-        return DrillGroup.of(drill) != DrillGroup.postgres || hasNone(drill, NOT_IN_PODS);
+        return drill.store().equals(LabSite.POSTGRES)
+                ? runsOn(drill, FaultSupport.POD) || runsOn(drill, FaultSupport.MANAGED_POD)
+                : runsOn(drill, FaultSupport.K3S_SERVER);
     }
 
     private static boolean runsOnHosts(Drill drill, PlainHosts hosts) {
         return switch (DrillGroup.of(drill)) {
-            case etcd -> !hosts.etcd().isEmpty() && hasNone(drill, NOT_ON_HOSTS);
+            case etcd -> !hosts.etcd().isEmpty() && runsOn(drill, FaultSupport.HOST_ETCD);
             case postgres ->
                 !hosts.postgres().isEmpty() && HostPostgresDrill.obstacle(drill).isEmpty();
             case k3s -> false;
         };
     }
 
-    private static boolean hasNone(Drill drill, Set<String> faults) {
-        return Collections.disjoint(faults(drill), faults);
+    private static boolean runsOn(Drill drill, FaultSupport servers) {
+        return drill.injects().stream().allMatch(inject -> servers.supports(inject.fault()));
     }
 
     private static List<String> faults(Drill drill) {

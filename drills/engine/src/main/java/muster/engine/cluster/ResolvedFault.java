@@ -122,4 +122,27 @@ public sealed interface ResolvedFault {
      * to a majority. What was rebuilt without that disk in the meantime stays as it is.
      */
     record LoseDisk(Member member) implements ResolvedFault {}
+
+    /** Returns the fault's id, as in a drill. */
+    default String id() {
+        return switch (this) {
+            // A person who stops a server by hand needs the permission to kill it.
+            case Kill _, ByHand _ -> "kill";
+            case Terminate _ -> "stop";
+            case Pause _ -> "pause";
+            case Impair impair -> impair.impairment().id();
+            case Cut _ -> "cut";
+            case FillQuota _ -> "quota-full";
+            case FillDisk _ -> "disk-full";
+            case Configure _ -> "settings";
+            case ClockJump _ -> "clock-jump";
+            case LoseData _ -> "lose-data";
+            case LoseDisk _ -> "lose-disk";
+            case Reboot _ -> "reboot";
+            case PowerCut _ -> "power-cut";
+            case LoseNode _ -> "node-loss";
+            case PartNode _ -> "node-partition";
+            case Switchover _ -> "switchover";
+        };
+    }
 }

@@ -3,26 +3,12 @@ package muster.engine.drill;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.fault.Fault;
-import muster.engine.fault.LinkCut;
-import muster.engine.fault.NetworkIsolation;
-import muster.engine.fault.PacketDelay;
-import muster.engine.fault.PacketLoss;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.ProcessKill;
-import muster.engine.fault.ProcessPause;
 import muster.engine.fault.ProcessStop;
 
 /** Determines whether a drill can run on PostgreSQL servers that systemd manages on plain hosts. */
 public final class HostPostgresDrill {
-
-    private static final List<Class<? extends Fault>> FAULTS = List.of(
-            ProcessKill.class,
-            ProcessStop.class,
-            ProcessPause.class,
-            NetworkIsolation.class,
-            LinkCut.class,
-            PacketDelay.class,
-            PacketLoss.class);
 
     private HostPostgresDrill() {}
 
@@ -50,11 +36,9 @@ public final class HostPostgresDrill {
             case Step.Perform action -> obstacle(action.action(), down).stream();
             case Step.Inject inject ->
                 Stream.concat(
-                        Stream.of(inject.fault())
-                                .filter(fault -> !FAULTS.contains(fault.getClass()))
-                                .map(fault ->
-                                        "has the fault %s; on plain hosts, PostgreSQL allows kill, stop, pause, isolate, cut, delay and loss"
-                                                .formatted(fault.id())),
+                        FaultSupport.HOST_POSTGRES.whyNot(inject.fault()).stream()
+                                .map(why -> "has the fault %s; %s"
+                                        .formatted(inject.fault().id(), why)),
                         obstacles(inject.steps(), down || stopsPrimary(inject)));
             case Step.Steady _, Step.AwaitRedundancy _ -> Stream.empty();
         });

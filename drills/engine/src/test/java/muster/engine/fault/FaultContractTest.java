@@ -2,15 +2,13 @@ package muster.engine.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Constructor;
 import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.ResolvedFault;
@@ -28,7 +26,7 @@ class FaultContractTest {
     @Test
     void everyFault_hasUniqueIdAndDescriptions() throws ReflectiveOperationException {
         Set<String> words = new HashSet<>();
-        for (Fault fault : faults()) {
+        for (Fault fault : SampleFaults.all()) {
             assertThat(fault.id()).matches("[a-z]+(-[a-z]+)*");
             assertThat(fault.effectText()).isNotBlank().doesNotEndWith(".");
             assertThat(fault.recoveryText()).isNotBlank().doesNotEndWith(".");
@@ -41,7 +39,7 @@ class FaultContractTest {
     @Test
     void everyFault_resolvesToDistinctFaultOfMember() throws ReflectiveOperationException {
         Set<ResolvedFault> levers = new HashSet<>();
-        for (Fault fault : faults()) {
+        for (Fault fault : SampleFaults.all()) {
             ResolvedFault lever = fault.resolve(MEMBER, REST);
             assertThat(lever.member()).isEqualTo(MEMBER);
             assertThat(levers.add(lever)).as(fault.id()).isTrue();
@@ -51,7 +49,7 @@ class FaultContractTest {
     /** Except for what a person does by hand, which no drill injects. */
     @Test
     void faults_coverEveryResolvedFault() throws ReflectiveOperationException {
-        List<String> pulled = faults().stream()
+        List<String> pulled = SampleFaults.all().stream()
                 .map(fault -> fault.resolve(MEMBER, REST).getClass().getSimpleName())
                 .distinct()
                 .toList();
@@ -80,32 +78,9 @@ class FaultContractTest {
                 .isTrue();
     }
 
-    /** One fault of each kind, with the first value of each parameter's type. */
-    private static List<Fault> faults() throws ReflectiveOperationException {
-        List<Fault> faults = new ArrayList<>();
-        for (Class<?> type : Objects.requireNonNull(Fault.class.getPermittedSubclasses())) {
-            Constructor<?> constructor = type.getDeclaredConstructors()[0];
-            faults.add((Fault) constructor.newInstance(Arrays.stream(constructor.getParameterTypes())
-                    .map(FaultContractTest::parameter)
-                    .toArray()));
-        }
-        assertThat(faults).hasSizeGreaterThan(1);
-        return faults;
-    }
-
-    private static Object parameter(Class<?> type) {
-        if (type.isEnum()) {
-            return type.getEnumConstants()[0];
-        }
-        if (type == Duration.class) {
-            return Duration.ofMinutes(5);
-        }
-        if (type == String.class) {
-            return "a";
-        }
-        if (type == int.class) {
-            return 20;
-        }
-        throw new AssertionError("no sample of a " + type.getSimpleName());
+    @Test
+    void supportTable_namesEveryFaultAndNoOther() throws ReflectiveOperationException {
+        assertThat(Stream.of(FaultSupport.values()).flatMap(kind -> kind.faults().stream()))
+                .hasSameElementsAs(SampleFaults.all().stream().map(Fault::id).toList());
     }
 }

@@ -12,6 +12,7 @@ import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
@@ -105,7 +106,7 @@ public final class HostPostgresSite extends NodeSite {
     @Override
     public FaultScripts scripts(ResolvedFault fault) {
         Member member = fault.member();
-        policy.require(member.node(), ServerFaults.id(fault));
+        policy.require(member.node(), fault.id());
         return switch (fault) {
             case ResolvedFault.Kill _ -> scripts(member, "kill", "is-down");
             case ResolvedFault.Terminate _ -> scripts(member, "terminate", "is-down");
@@ -123,10 +124,7 @@ public final class HostPostgresSite extends NodeSite {
                     ResolvedFault.PartNode _,
                     ResolvedFault.LoseData _,
                     ResolvedFault.LoseDisk _,
-                    ResolvedFault.Switchover _ ->
-                throw ServerSite.unable(
-                        "%s: %s is not possible for PostgreSQL on plain hosts; kill, stop, pause, isolate, cut, delay and loss are"
-                                .formatted(member.name(), ServerFaults.id(fault)));
+                    ResolvedFault.Switchover _ -> throw FaultSupport.HOST_POSTGRES.refusal(fault);
         };
     }
 

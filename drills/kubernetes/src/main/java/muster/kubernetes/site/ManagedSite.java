@@ -62,9 +62,9 @@ public final class ManagedSite extends PodsSite {
 
     @Override
     public FaultScripts scripts(ResolvedFault fault) {
-        policy.require(fault.member().node(), ServerFaults.id(fault));
+        policy.require(fault.member().node(), fault.id());
         if (!(fault instanceof ResolvedFault.Switchover switchover)) {
-            throw refused(fault.member(), ServerFaults.id(fault));
+            throw refused(fault.member(), fault.id());
         }
         if (switchover.others().isEmpty()) {
             throw new UserException(

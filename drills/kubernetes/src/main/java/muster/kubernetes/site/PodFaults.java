@@ -8,6 +8,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.UserException;
@@ -69,28 +70,13 @@ final class PodFaults {
             case ResolvedFault.LoseNode _ -> node.lose(member, others(member));
             case ResolvedFault.PartNode _ -> thenRejoin(member, node.part(member, others(member)));
             case ResolvedFault.Configure configure -> configure(configure);
-            case ResolvedFault.Reboot _, ResolvedFault.PowerCut _ ->
-                throw ServerSite.unable(
-                        "%s: a pod has no boot of its own; its node restarts with the etcd member on it, which k3s-server-reboot rehearses"
-                                .formatted(member.name()));
-            case ResolvedFault.FillDisk _ ->
-                throw ServerSite.unable(
-                        "%s: its volume may share a file system with the node's images and the kubelet, which would evict pods when it is full"
-                                .formatted(member.name()));
-            case ResolvedFault.LoseDisk _ -> throw ServerSite.noDisk(member);
-            case ResolvedFault.Switchover _ ->
-                throw new UserException(
-                        ErrorMessage.of(
-                                "no-manager",
-                                "%s: no manager such as Patroni runs these servers, so there is no switchover to request",
-                                member.name()),
-                        "muster run postgres-switchover --site NAME");
-            case ResolvedFault.FillQuota _ ->
-                throw ServerSite.unable("%s: PostgreSQL has no space quota of its own".formatted(member.name()));
-            case ResolvedFault.ClockJump _ ->
-                throw ServerSite.unable(
-                        "%s: a container has its node's clock, and its image has no library that would give it another"
-                                .formatted(member.name()));
+            case ResolvedFault.Reboot _,
+                    ResolvedFault.PowerCut _,
+                    ResolvedFault.FillDisk _,
+                    ResolvedFault.LoseDisk _,
+                    ResolvedFault.Switchover _,
+                    ResolvedFault.FillQuota _,
+                    ResolvedFault.ClockJump _ -> throw FaultSupport.POD.refusal(fault);
         };
     }
 

@@ -72,7 +72,7 @@ public final class PodSite extends PodsSite {
 
     @Override
     public FaultScripts scripts(ResolvedFault fault) {
-        policy.require(fault.member().node(), ServerFaults.id(fault));
+        policy.require(fault.member().node(), fault.id());
         return faults.scripts(fault);
     }
 

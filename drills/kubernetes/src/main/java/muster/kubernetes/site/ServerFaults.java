@@ -9,6 +9,7 @@ import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.command.ShellCommand;
+import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.kubernetes.NodeAccess;
@@ -50,31 +51,15 @@ final class ServerFaults {
         return unit.name();
     }
 
-    /** Returns the fault's id, as in a drill. */
-    static String id(ResolvedFault fault) {
-        return switch (fault) {
-            // A person who stops a server by hand needs the permission to kill it.
-            case ResolvedFault.Kill _, ResolvedFault.ByHand _ -> "kill";
-            case ResolvedFault.Terminate _ -> "stop";
-            case ResolvedFault.Pause _ -> "pause";
-            case ResolvedFault.Impair impair -> impair.impairment().id();
-            case ResolvedFault.Cut _ -> "cut";
-            case ResolvedFault.FillQuota _ -> "quota-full";
-            case ResolvedFault.FillDisk _ -> "disk-full";
-            case ResolvedFault.Configure _ -> "settings";
-            case ResolvedFault.ClockJump _ -> "clock-jump";
-            case ResolvedFault.LoseData _ -> "lose-data";
-            case ResolvedFault.LoseDisk _ -> "lose-disk";
-            case ResolvedFault.Reboot _ -> "reboot";
-            case ResolvedFault.PowerCut _ -> "power-cut";
-            case ResolvedFault.LoseNode _ -> "node-loss";
-            case ResolvedFault.PartNode _ -> "node-partition";
-            case ResolvedFault.Switchover _ -> "switchover";
-        };
-    }
-
     FaultScripts scripts(ResolvedFault fault) {
         Member member = fault.member();
+        FaultSupport support = switch (unit.kind()) {
+            case K3S -> FaultSupport.K3S_SERVER;
+            case ETCD -> FaultSupport.HOST_ETCD;
+        };
+        if (!support.faults().contains(fault.id())) {
+            throw support.refusal(fault);
+        }
         return switch (fault) {
             case ResolvedFault.Kill _ -> scripts(member, "kill", "is-down", "start", "runs");
             case ResolvedFault.Terminate _ -> scripts(member, "terminate", "is-down", "start", "runs");
@@ -91,57 +76,16 @@ final class ServerFaults {
                 yield answering(member, filters.impair(impair, others(member)));
             }
             case ResolvedFault.Cut cut -> answering(member, filters.cut(cut));
-            case ResolvedFault.FillQuota _ -> fillQuota(member);
-            case ResolvedFault.FillDisk _ -> fillDisk(member);
-            case ResolvedFault.LoseData _ -> loseData(member);
-            case ResolvedFault.LoseDisk _ -> {
-                requireK3s(member);
-                yield recovery.lose(member);
-            }
+            case ResolvedFault.FillQuota _ -> quota.fill(server(member));
+            case ResolvedFault.FillDisk _ -> disk.fill(server(member));
+            case ResolvedFault.LoseData _ -> this.member.lose(server(member));
+            case ResolvedFault.LoseDisk _ -> recovery.lose(member);
             case ResolvedFault.PowerCut _ -> scripts(member, "unplug", "unplugged", "return", "returned");
-            case ResolvedFault.LoseNode _, ResolvedFault.PartNode _ ->
-                throw ServerSite.unable(
-                        "%s: %s targets the node of a PostgreSQL pod; for a server alone, use kill, isolate or power-cut"
-                                .formatted(member.name(), id(fault)));
-            case ResolvedFault.Switchover _ ->
-                throw ServerSite.unable(
-                        "%s: switchover works only with PostgreSQL in pods; etcd moves its leadership itself"
-                                .formatted(member.name()));
-            case ResolvedFault.Configure _ ->
-                throw ServerSite.unable("%s: etcd cannot change its settings while it runs".formatted(member.name()));
-            case ResolvedFault.ClockJump _ ->
-                throw ServerSite.unable(
-                        "%s: %s is a Go program, which asks the kernel for the time: only the whole node's clock could be moved"
-                                .formatted(member.name(), unit.name()));
-        };
-    }
-
-    private FaultScripts fillQuota(Member member) {
-        return switch (unit.kind()) {
-            case K3S -> quota.fill(server(member));
-            case ETCD ->
-                throw ServerSite.unable(
-                        "%s: quota-full is supported only on K3s servers and in the lab".formatted(member.name()));
-        };
-    }
-
-    private FaultScripts fillDisk(Member member) {
-        return switch (unit.kind()) {
-            case K3S -> disk.fill(server(member));
-            case ETCD ->
-                throw ServerSite.unable(
-                        "%s: other data may share the disk of its database, and would run out of space too"
-                                .formatted(member.name()));
-        };
-    }
-
-    private FaultScripts loseData(Member member) {
-        return switch (unit.kind()) {
-            case K3S -> this.member.lose(server(member));
-            case ETCD ->
-                throw ServerSite.unable(
-                        "%s: taking a server's data away is supported only on K3s servers and in the lab"
-                                .formatted(member.name()));
+            case ResolvedFault.LoseNode _,
+                    ResolvedFault.PartNode _,
+                    ResolvedFault.Switchover _,
+                    ResolvedFault.Configure _,
+                    ResolvedFault.ClockJump _ -> throw support.refusal(fault);
         };
     }
 

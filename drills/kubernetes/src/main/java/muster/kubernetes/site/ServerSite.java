@@ -107,7 +107,7 @@ public final class ServerSite extends NodeSite {
 
     @Override
     public FaultScripts scripts(ResolvedFault fault) {
-        policy.require(fault.member().node(), ServerFaults.id(fault));
+        policy.require(fault.member().node(), fault.id());
         requireNodeAccessSurvives(fault);
         return faults.scripts(fault);
     }
@@ -197,7 +197,7 @@ public final class ServerSite extends NodeSite {
                             "fault-blocks-recovery",
                             "%s: %s stops the kubelet too, and with it access to the node agent, so the node could not be recovered until then",
                             fault.member().name(),
-                            ServerFaults.id(fault)),
+                            fault.id()),
                     "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
         }
     }

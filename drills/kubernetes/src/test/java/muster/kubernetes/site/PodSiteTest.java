@@ -14,6 +14,8 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
+import muster.engine.fault.FaultSupport;
+import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import muster.engine.history.UserException;
 import muster.kubernetes.MachineIdentity;
@@ -224,5 +226,10 @@ class PodSiteTest {
 
         @Override
         public void close() {}
+    }
+
+    @Test
+    void refusals_matchTheSupportTable() throws ReflectiveOperationException {
+        SampleFaults.assertSupport(site, FaultSupport.POD);
     }
 }

@@ -4,6 +4,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.function.Supplier;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
@@ -74,6 +75,16 @@ public final class SiteFaultPolicy implements FaultPolicy {
     private static ZoneId zone(SiteEntry.Allowance allowance) {
         @Nullable String zone = allowance.zone();
         return zone == null ? ZoneId.systemDefault() : ZoneId.of(zone);
+    }
+
+    /** True for two different times of day, such as {@code 09:00-17:00}. */
+    public static boolean isTimeRange(String hours) {
+        String[] ends = hours.split("-", -1);
+        try {
+            return ends.length == 2 && !LocalTime.parse(ends[0]).equals(LocalTime.parse(ends[1]));
+        } catch (DateTimeParseException _) {
+            return false;
+        }
     }
 
     /** True if a time is within a range. The range can include midnight, and excludes its end. */
