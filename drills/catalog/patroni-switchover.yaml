@@ -46,4 +46,4 @@ runbook:
     - do: The candidate leads on the next timeline, and the old primary follows.
       run: kubectl exec -n NAMESPACE POD -- patronictl list
     - postgres-healthy
-  after: If the old primary had more than its standby had received, Patroni rewinds it or copies it anew. That takes time.
+  after: If the old primary had more than its standby had received, Patroni rewinds it or copies it again. That takes time.

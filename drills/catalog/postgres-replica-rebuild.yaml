@@ -34,7 +34,7 @@ runbook:
       do: Use `pg_rewind`. It is faster than a copy. See `postgres-failover`.
     - see: The data is gone or damaged.
       is: A lost standby.
-      do: Copy it anew with the steps below.
+      do: Copy it again with the steps below.
     - see: A slot without a standby keeps more WAL than the disk can hold.
       is: The primary is about to stop.
       do: Drop the slot now. The standby must be copied anyway.

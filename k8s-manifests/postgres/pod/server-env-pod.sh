@@ -73,8 +73,8 @@ timeline_of() {
         -c IDENTIFY_SYSTEM 2>/dev/null 8>&- 9>&- | cut -d '|' -f 2 | grep -x '[0-9][0-9]*' || echo 0
 }
 
-# hear_out_others: runs before a former primary may start. A server that does not respond may be the new primary; starting would cause a split brain.
-hear_out_others() {
+# await_other_servers: runs before a former primary may start. A server that does not respond may be the new primary; starting would cause a split brain.
+await_other_servers() {
     until_then=$(($(date +%s) + patience_seconds))
     while :; do
         mute=

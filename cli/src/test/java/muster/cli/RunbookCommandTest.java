@@ -60,7 +60,7 @@ class RunbookCommandTest {
     void pagesOfEverySite_haveNoUnknownCommand() {
         for (Drill drill : DRILLS) {
             for (SiteKind kind : SiteKind.of(drill)) {
-                String page = RunbookFile.of(drill, kind, muster.pages.runbook.Recording.NONE);
+                String page = RunbookFile.of(drill, kind, muster.pages.runbook.RunbookRecording.NONE);
                 assertThat(new RunbookCheck(_ -> Optional.of(page), LocalDate.EPOCH).problems(page))
                         .as("%s for %s", drill.name(), kind)
                         .isEmpty();

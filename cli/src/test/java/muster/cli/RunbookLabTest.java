@@ -22,8 +22,8 @@ import muster.lab.Lab;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
 import muster.pages.runbook.PageCommand;
-import muster.pages.runbook.Recording;
 import muster.pages.runbook.RunbookFile;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +51,7 @@ class RunbookLabTest {
             for (SourcedDrill sourced : context.drills().list().drills()) {
                 Drill drill = sourced.drill();
                 if (SiteKind.of(drill).contains(SiteKind.lab)) {
-                    List<PageCommand> page = PageCommand.of(RunbookFile.of(drill, SiteKind.lab, Recording.NONE));
+                    List<PageCommand> page = PageCommand.of(RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE));
                     PageCommandRunner runner = new PageCommandRunner(context, lab, page);
                     for (PageCommand command : page) {
                         if (!command.changes() && !command.isSetup() && tried.add(command.text())) {

@@ -17,7 +17,7 @@ import muster.kubernetes.recover.RecoveryJournal;
 import muster.postgres.reconcile.ReconcileEntry;
 import muster.postgres.reconcile.SplitBrainReport;
 import muster.postgres.reconcile.StepJournal;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,7 +92,7 @@ final class SiteTest {
                 "pg-1",
                 "pg-0",
                 Instant.EPOCH,
-                new SplitBrainReport("7", new Ancestry.Fork(1, 42), List.of(), List.of(), List.of()),
+                new SplitBrainReport("7", new TimelineHistory.Fork(1, 42), List.of(), List.of(), List.of()),
                 List.of());
         StepJournal.begin(new StateFolder(folder.resolve("a state")).reconciliations(), begun)
                 .close();

@@ -29,7 +29,7 @@ import muster.engine.history.UserException;
 import muster.engine.report.Report;
 import muster.telemetry.alerts.AlertFinding;
 import muster.telemetry.alerts.AlertReplay;
-import muster.telemetry.alerts.Intervals;
+import muster.telemetry.alerts.PrometheusIntervals;
 import muster.telemetry.alerts.PrometheusRules;
 import muster.telemetry.alerts.RuleSet;
 import muster.telemetry.metrics.RunMetrics;
@@ -128,7 +128,7 @@ public final class AlertsCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Evidence evidence, Intervals intervals, List<AlertFinding> findings) {
+    private void print(Evidence evidence, PrometheusIntervals intervals, List<AlertFinding> findings) {
         if (format.json()) {
             context.terminal().out().println(Codec.writeIndented(findings));
             return;
@@ -140,8 +140,9 @@ public final class AlertsCommand implements Callable<Integer> {
         context.terminal().out().flush();
     }
 
-    private Intervals intervals() {
-        return new Intervals(interval("--scrape-interval", scrape), interval("--evaluation-interval", evaluation));
+    private PrometheusIntervals intervals() {
+        return new PrometheusIntervals(
+                interval("--scrape-interval", scrape), interval("--evaluation-interval", evaluation));
     }
 
     private static Duration interval(String flag, String text) {

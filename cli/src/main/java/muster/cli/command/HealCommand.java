@@ -70,8 +70,8 @@ public final class HealCommand implements Callable<Integer> {
             FaultRecoveryRunner faults = new FaultRecoveryRunner(context.sites(), context::notice);
             faults.releaseLock();
             // Keep the test data until all recoveries are complete. An operator may need it to find lost writes.
-            boolean healed = faults.replay() && !recovers;
-            return healed && keys.remove() ? Exit.OK : Exit.UNRECOVERED;
+            boolean recovered = faults.replay() && !recovers;
+            return recovered && keys.remove() ? Exit.OK : Exit.UNRECOVERED;
         }
     }
 

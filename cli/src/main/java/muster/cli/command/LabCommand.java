@@ -110,11 +110,11 @@ public final class LabCommand implements Callable<Integer> {
                 }
                 return status(context, format);
             }
-            LabSpec shape = context.sites()
+            LabSpec labSpec = context.sites()
                     .lab()
-                    .map(running -> flags.shape(running.facts().shape()))
-                    .orElseGet(flags::shape);
-            Lab.Started started = new LabUpProgress(context).up(shape, false);
+                    .map(running -> flags.spec(running.facts().spec()))
+                    .orElseGet(flags::spec);
+            Lab.Started started = new LabUpProgress(context).up(labSpec, false);
             if (started.already()) {
                 context.terminal().err().println("The lab is already up.");
                 startStopped(started.lab());

@@ -19,7 +19,7 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.history.Codec;
 import muster.engine.history.UserException;
 import muster.pages.history.HistoryFiles;
-import muster.pages.progress.HandTicks;
+import muster.pages.progress.ManualTicks;
 import muster.pages.progress.StudyItem;
 import muster.pages.progress.StudyPages;
 import muster.pages.progress.StudyProgress;
@@ -101,13 +101,13 @@ public final class ProgressCommand implements Callable<Integer> {
         }
     }
 
-    private HandTicks ticks() throws IOException {
+    private ManualTicks ticks() throws IOException {
         Path file = context.state().studyTicks();
-        HandTicks ticks = HandTicks.read(file);
+        ManualTicks ticks = ManualTicks.read(file);
         if (tick == null && untick == null) {
             return ticks;
         }
-        HandTicks changed = ticks;
+        ManualTicks changed = ticks;
         if (tick != null) {
             changed = changed.with(item(tick), true);
         }

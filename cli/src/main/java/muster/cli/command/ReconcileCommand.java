@@ -37,9 +37,9 @@ import muster.postgres.reconcile.Reconciliation;
 import muster.postgres.reconcile.SalvageReport;
 import muster.postgres.reconcile.SplitBrain;
 import muster.postgres.reconcile.SplitBrainReport;
+import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
 import muster.postgres.reconcile.Unsalvageable;
-import muster.postgres.reconcile.Verification;
 import muster.sites.recovery.OpenFaults;
 import muster.sites.recovery.OpenReconciliation;
 import muster.sites.recovery.ReconciledServers;
@@ -126,7 +126,7 @@ public final class ReconcileCommand implements Callable<Integer> {
             SplitBrainReport findings,
             List<Precondition> preconditions,
             @Nullable SalvageReport salvage,
-            @Nullable Verification verification) {}
+            @Nullable StandbyVerification verification) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -171,7 +171,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     private int inspect(SplitBrain splitBrain) throws InterruptedException {
         Optional<OpenReconciliation.Pending> open = OpenReconciliation.pending(context.sites());
         if (open.isPresent()) {
-            say("Open: %s. To continue: %s"
+            println("Open: %s. To continue: %s"
                     .formatted(open.get().description(), open.get().command()));
             return Exit.UNRECOVERED;
         }
@@ -187,7 +187,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     }
 
     private int nothing(SplitBrain splitBrain) {
-        say("Nothing to reconcile: %s.".formatted(splitBrain.describe()));
+        println("Nothing to reconcile: %s.".formatted(splitBrain.describe()));
         return Exit.OK;
     }
 
@@ -198,7 +198,7 @@ public final class ReconcileCommand implements Callable<Integer> {
             try (StepJournal journal = open.get()) {
                 requireSame(servers, journal);
                 if (winner == null || winner.equals(journal.begun().winner())) {
-                    say("Resuming the reconciliation from %s: keeping %s, rewinding %s."
+                    println("Resuming the reconciliation from %s: keeping %s, rewinding %s."
                             .formatted(
                                     journal.begun().at().truncatedTo(ChronoUnit.SECONDS),
                                     journal.begun().winner(),
@@ -267,7 +267,7 @@ public final class ReconcileCommand implements Callable<Integer> {
             StepJournal journal)
             throws InterruptedException {
         try {
-            Verification verification;
+            StandbyVerification verification;
             ShellCommand command = servers.command()
                     .with(
                             "--winner",
@@ -344,7 +344,7 @@ public final class ReconcileCommand implements Callable<Integer> {
                 : Suggestion.of("%s; then %s", operator.suggestion(), servers.command());
     }
 
-    private static int exit(Verification verification, List<Unsalvageable> lost) {
+    private static int exit(StandbyVerification verification, List<Unsalvageable> lost) {
         boolean known = lost.stream().anyMatch(each -> each.kind() != Unsalvageable.Kind.UNREADABLE_LOG);
         if (verification.broken() || known) {
             return SPLIT;
@@ -381,7 +381,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         context.terminal().out().println(Codec.writeIndented(shown));
     }
 
-    private void say(String sentence) {
+    private void println(String sentence) {
         Paragraph.wrap(sentence, Paragraph.COLUMNS)
                 .forEach(line -> context.terminal().err().println(line));
     }

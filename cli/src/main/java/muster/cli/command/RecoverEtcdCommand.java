@@ -154,13 +154,13 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
     }
 
     private int resume(EtcdRecovery recovery, RecoveryJournal journal) throws InterruptedException {
-        if (recovery.overtaken(journal)) {
+        if (recovery.superseded(journal)) {
             recovery.drop(journal);
-            say("%s has quorum again, and no server was reset. Canceled the recovery from %s."
+            println("%s has quorum again, and no server was reset. Canceled the recovery from %s."
                     .formatted(journal.begun().site(), journal.begun().at()));
             return Exit.OK;
         }
-        say("Resuming the recovery from %s: the surviving server is %s."
+        println("Resuming the recovery from %s: the surviving server is %s."
                 .formatted(journal.begun().at(), journal.begun().survivor()));
         return run(recovery, journal);
     }
@@ -242,12 +242,12 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
             EtcdRecovery.Ending ending = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
                 @Override
                 public void begins(PlannedStep step) {
-                    say("  %s  %s: %s".formatted(step.verb(), step.server().node(), step.command()));
+                    println("  %s  %s: %s".formatted(step.verb(), step.server().node(), step.command()));
                 }
 
                 @Override
                 public void done(PlannedStep step, String text) {
-                    say("     done: " + text);
+                    println("     done: " + text);
                 }
             });
             context.terminal()
@@ -285,7 +285,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
         }
     }
 
-    private void say(String line) {
+    private void println(String line) {
         context.terminal().err().println(line);
     }
 }

@@ -29,9 +29,9 @@ import muster.lab.Lab;
 import muster.pages.runbook.PageAddresses;
 import muster.pages.runbook.PageCommand;
 import muster.pages.runbook.PageStep;
-import muster.pages.runbook.Recording;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import muster.sites.OpenCluster;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +111,7 @@ public final class RehearseCommand implements Callable<Integer> {
                     Suggestion.of("muster runbook %s", drill.name()));
         }
         Lab lab = Lab.require(context.state().lab());
-        String text = RunbookFile.of(drill, SiteKind.lab, Recording.NONE);
+        String text = RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE);
         List<PageCommand> page = PageCommand.of(text);
         PageCommandRunner runner = new PageCommandRunner(context, lab, page);
         if (!unattended && !record && context.terminal().answers()) {
@@ -148,7 +148,7 @@ public final class RehearseCommand implements Callable<Integer> {
 
     private List<PageCommand> page(Drill drill, SiteKind kind, String chosen) {
         return PageCommand.of(new PageAddresses(context.sites().registry().etcdUrls(chosen))
-                .fill(RunbookFile.of(drill, kind, Recording.NONE)));
+                .fill(RunbookFile.of(drill, kind, RunbookRecording.NONE)));
     }
 
     private UnattendedRehearsal rehearsal(List<PageCommand> page) {
@@ -170,7 +170,7 @@ public final class RehearseCommand implements Callable<Integer> {
     private Path store(Drill drill, SiteKind kind, RehearsedPage result) {
         RunbookFolder folder = RunbookCommand.installed(context);
         try {
-            Recording recording = PageRecorder.of(context, kind, result);
+            RunbookRecording recording = PageRecorder.of(context, kind, result);
             return folder.record(
                     drill.name(),
                     kind.measures(drill)

@@ -16,7 +16,7 @@ import muster.cli.flags.TraceFlags;
 import muster.cli.run.RunFiles;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
-import muster.engine.check.Counts;
+import muster.engine.check.CheckFigures;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
@@ -120,7 +120,7 @@ public final class ReportCommand implements Callable<Integer> {
     }
 
     /** Formats one line for each row, such as "read-your-writes: reads judged 840, broken 12". */
-    private static List<String> counts(Counts counts) {
+    private static List<String> counts(CheckFigures counts) {
         return counts.rows().stream()
                 .map(row -> "%s: %s"
                         .formatted(

@@ -22,11 +22,11 @@ import muster.engine.drill.Drill;
 import muster.engine.history.Codec;
 import muster.engine.history.ForeignText;
 import muster.engine.history.UserException;
-import muster.pages.runbook.Recording;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookCheck.Problem;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFile.Stamp;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -143,7 +143,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
                 .findFirst();
     }
 
-    private Recording recording(String drill, SiteKind kind) {
+    private RunbookRecording recording(String drill, SiteKind kind) {
         try {
             return RunbookCommand.installed(context).recording(drill, kind);
         } catch (IOException e) {

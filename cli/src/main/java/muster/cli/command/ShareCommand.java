@@ -22,7 +22,7 @@ import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
 import muster.engine.history.UserException;
 import muster.pages.markup.PageFile;
-import muster.pages.share.Identity;
+import muster.pages.share.IdentifierKind;
 import muster.pages.share.SharedReport;
 import muster.pages.share.SharedRun;
 import org.jspecify.annotations.Nullable;
@@ -117,13 +117,13 @@ public final class ShareCommand implements Callable<Integer> {
     }
 
     /** Returns the names that identify this machine and its user. */
-    private Map<String, Identity> machine() throws IOException {
-        Map<String, Identity> names = new LinkedHashMap<>();
-        names.put(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip(), Identity.HOST);
-        names.put(System.getProperty("user.name"), Identity.USER);
-        names.put(context.state().path().toString(), Identity.PATH);
-        names.put(context.home().toString(), Identity.PATH);
-        names.put(context.environment().getOrDefault("HOME", ""), Identity.PATH);
+    private Map<String, IdentifierKind> machine() throws IOException {
+        Map<String, IdentifierKind> names = new LinkedHashMap<>();
+        names.put(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip(), IdentifierKind.HOST);
+        names.put(System.getProperty("user.name"), IdentifierKind.USER);
+        names.put(context.state().path().toString(), IdentifierKind.PATH);
+        names.put(context.home().toString(), IdentifierKind.PATH);
+        names.put(context.environment().getOrDefault("HOME", ""), IdentifierKind.PATH);
         return names;
     }
 

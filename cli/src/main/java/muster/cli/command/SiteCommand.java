@@ -151,7 +151,7 @@ public final class SiteCommand implements Callable<Integer> {
                 SiteSnapshot snapshot = collector.survey();
                 if (snapshot.api() == null) {
                     throw new UserException(
-                            ErrorMessage.of("site-not-added", "cannot add %s: %s", name, snapshot.apiWords()),
+                            ErrorMessage.of("site-not-added", "cannot add %s: %s", name, snapshot.apiDescription()),
                             Suggestion.of(
                                     "kubectl --kubeconfig %s --context %s version; if etcd has lost quorum: %s",
                                     read.file(), context, UnregisteredCluster.suggestion(List.of())));

@@ -36,7 +36,7 @@ public final class DrillSignals implements AutoCloseable {
         return handling(runner, name -> {
             boolean first = asked.compareAndSet(false, true);
             boolean cancels = runner.cancel(name);
-            line.say(describe(first, cancels) + left.get());
+            line.println(describe(first, cancels) + left.get());
         });
     }
 

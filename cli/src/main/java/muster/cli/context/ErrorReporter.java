@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.catalog.shape.Nearest;
+import muster.catalog.shape.SpellingSuggestion;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.ClusterException;
@@ -52,12 +52,14 @@ public final class ErrorReporter
             Set<String> commands = e.getCommandLine().getSubcommands().keySet();
             if (!first.startsWith("-") && !commands.isEmpty()) {
                 message = "%s has no command %s".formatted(command, ForeignText.line(first));
-                near = near.isEmpty() ? Nearest.to(first, commands).stream().toList() : near;
+                near = near.isEmpty()
+                        ? SpellingSuggestion.to(first, commands).stream().toList()
+                        : near;
                 next = near.size() == 1 ? typed(replaced(first, near.getFirst())) : next;
             }
         }
         message = Passwords.hide(message);
-        say(
+        printError(
                 "usage",
                 near.isEmpty() ? message : message + "; did you mean " + String.join(" or ", near) + "?",
                 Passwords.hide(next),
@@ -84,9 +86,9 @@ public final class ErrorReporter
         int code = code(e);
         switch (e) {
             case UserException operator ->
-                say(operator.code(), String.valueOf(operator.getMessage()), operator.remedy(), code);
+                printError(operator.code(), String.valueOf(operator.getMessage()), operator.remedy(), code);
             case ClusterException cluster ->
-                say(cluster.code(), String.valueOf(cluster.getMessage()), "muster status", code);
+                printError(cluster.code(), String.valueOf(cluster.getMessage()), "muster status", code);
             default -> {
                 return defect(e);
             }
@@ -98,13 +100,17 @@ public final class ErrorReporter
     /** Reports an internal error or a lack of memory, and returns {@link Exit#DEFECT}. */
     public int defect(Throwable error) {
         if (outOfMemory(error) != null) {
-            say("out-of-memory", reason(error), "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments), Exit.DEFECT);
+            printError("out-of-memory", reason(error), "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments), Exit.DEFECT);
             if (debug) {
                 error.printStackTrace(terminal.err());
             }
             return Exit.DEFECT;
         }
-        say("internal-error", reason(error), "run the command again with --debug and report its output", Exit.DEFECT);
+        printError(
+                "internal-error",
+                reason(error),
+                "run the command again with --debug and report its output",
+                Exit.DEFECT);
         error.printStackTrace(terminal.err());
         return Exit.DEFECT;
     }
@@ -139,7 +145,7 @@ public final class ErrorReporter
         };
     }
 
-    private void say(String code, String message, String remedy, int exit) {
+    private void printError(String code, String message, String remedy, int exit) {
         if (json) {
             terminal.out().println(object(code, message, remedy, exit));
             return;

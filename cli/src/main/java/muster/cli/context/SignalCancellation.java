@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignalCancellation implements AutoCloseable {
 
     private final Map<String, Object> previous = new TreeMap<>();
-    private final AtomicReference<@Nullable String> came = new AtomicReference<>();
+    private final AtomicReference<@Nullable String> receivedSignal = new AtomicReference<>();
 
     private SignalCancellation() {}
 
@@ -25,7 +25,7 @@ public final class SignalCancellation implements AutoCloseable {
         Thread worker = Thread.currentThread();
         for (String name : List.of("INT", "TERM", "HUP")) {
             cancelling.previous.put(name, Signals.register(name, () -> {
-                if (cancelling.came.compareAndSet(null, name)) {
+                if (cancelling.receivedSignal.compareAndSet(null, name)) {
                     worker.interrupt();
                 }
             }));
@@ -40,7 +40,7 @@ public final class SignalCancellation implements AutoCloseable {
      * @param remedy what to do next
      */
     public UserException refusal(String what, Suggestion remedy, InterruptedException cause) {
-        String signal = came.get();
+        String signal = receivedSignal.get();
         return UserException.interrupted(
                 ErrorMessage.of("interrupted", "interrupted: %s", what),
                 remedy,

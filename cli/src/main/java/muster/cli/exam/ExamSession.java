@@ -62,7 +62,7 @@ public final class ExamSession {
     }
 
     private void solve(Instant start, LiveLine line) throws InterruptedException {
-        cluster.solve(command -> line.say(describe(start, command)));
+        cluster.solve(command -> line.println(describe(start, command)));
     }
 
     private void attendCandidate(Instant start, LiveLine line) throws InterruptedException {

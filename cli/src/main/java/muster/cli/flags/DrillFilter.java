@@ -31,9 +31,9 @@ public final class DrillFilter {
      * @throws muster.engine.history.UserException if the site does not exist
      */
     public Stream<Drill> select(CliContext context, Stream<Drill> drills) {
-        String sought = word.toLowerCase(Locale.ROOT);
+        String searchText = word.toLowerCase(Locale.ROOT);
         Stream<Drill> found = drills.filter(drill -> group == null || DrillGroup.of(drill) == group)
-                .filter(drill -> text(drill).contains(sought));
+                .filter(drill -> text(drill).contains(searchText));
         return site == null ? found : found.filter(SiteDrills.of(context.sites(), site));
     }
 

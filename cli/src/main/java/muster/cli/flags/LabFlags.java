@@ -41,15 +41,15 @@ public final class LabFlags {
     private boolean clocks;
 
     /** Returns the requested lab; the defaults apply to everything else. */
-    public LabSpec shape() {
-        return shape(LabSpec.USUAL);
+    public LabSpec spec() {
+        return spec(LabSpec.USUAL);
     }
 
     /** Returns the requested lab; the drill's requirements determine everything else. */
-    public LabSpec shape(Drill drill) {
+    public LabSpec spec(Drill drill) {
         LabSpec base = drill.store().equals(LabSite.POSTGRES) ? LabSpec.PAIR : LabSpec.USUAL;
-        LabSpec roomy = breaks(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
-        return shape(breaks(drill, ClockJump.class) && base.postgres() > 0 ? roomy.withClocks() : roomy);
+        LabSpec withDisks = breaks(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
+        return spec(breaks(drill, ClockJump.class) && base.postgres() > 0 ? withDisks.withClocks() : withDisks);
     }
 
     private static boolean breaks(Drill drill, Class<? extends Fault> fault) {
@@ -62,7 +62,7 @@ public final class LabFlags {
      * @throws UserException if the running lab differs from the requested one
      */
     public void refuseOther(LabSpec up) {
-        LabSpec asked = shape(up);
+        LabSpec asked = spec(up);
         if (!asked.equals(up)) {
             throw new UserException(
                     ErrorMessage.of(
@@ -91,7 +91,7 @@ public final class LabFlags {
     }
 
     /** Returns the requested lab; everything else is as in this one. */
-    public LabSpec shape(LabSpec base) {
+    public LabSpec spec(LabSpec base) {
         return new LabSpec(
                 members == null ? base.etcd() : members,
                 timers == null ? base.profile() : timers,

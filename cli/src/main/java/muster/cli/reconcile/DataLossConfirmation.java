@@ -36,7 +36,7 @@ public record DataLossConfirmation(Question question, LiveLine line, boolean acc
     public void require(List<Unsalvageable> lost) {
         line.set(null);
         for (Unsalvageable each : lost) {
-            line.say(Paragraph.labelled("  NOT saved", INDENT, each.sentence()));
+            line.println(Paragraph.labelled("  NOT saved", INDENT, each.sentence()));
         }
         if (accepted) {
             return;

@@ -71,6 +71,6 @@ public final class ReconcileProgress implements ReconcileListener {
     @Override
     public void done(ReconcileStep step, String text) {
         line.set(null);
-        line.say(Paragraph.labelled("  " + step.id(), COLUMN, text));
+        line.println(Paragraph.labelled("  " + step.id(), COLUMN, text));
     }
 }

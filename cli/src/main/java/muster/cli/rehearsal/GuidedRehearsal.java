@@ -73,7 +73,7 @@ public final class GuidedRehearsal {
                 offer(step, roles);
             }
         }
-        say("\n" + end());
+        println("\n" + end());
         return mitigated && verified && !left;
     }
 
@@ -89,7 +89,7 @@ public final class GuidedRehearsal {
 
     private void mitigate(List<PageStep> page, Map<String, String> roles) throws InterruptedException {
         Instant began = Instant.now();
-        say("\nThe fault is active. The page leads you from here.");
+        println("\nThe fault is active. The page leads you from here.");
         for (PageStep step : page) {
             if (!step.command().verifies()) {
                 offer(step, roles);
@@ -99,9 +99,9 @@ public final class GuidedRehearsal {
         String time = ExamView.clock(Duration.between(began, Instant.now()));
         mitigated = unhealthy.isEmpty();
         if (mitigated) {
-            say("\nMitigated after %s.".formatted(time));
+            println("\nMitigated after %s.".formatted(time));
         } else {
-            say("\nNot mitigated after %s: %s. Muster recovers the lab now."
+            println("\nNot mitigated after %s: %s. Muster recovers the lab now."
                     .formatted(time, String.join(", ", unhealthy)));
         }
     }
@@ -111,22 +111,22 @@ public final class GuidedRehearsal {
             return;
         }
         Terminal terminal = context.terminal();
-        say("\n" + PageProse.format(step.text()) + "\n");
+        println("\n" + PageProse.format(step.text()) + "\n");
         PageCommandRunner.text(step.command(), roles)
                 .lines()
-                .forEach(line -> say(terminal.errStyle().strong("  $ " + line)));
+                .forEach(line -> println(terminal.errStyle().strong("  $ " + line)));
         String answer = Objects.requireNonNullElse(
                 new TerminalPrompt(context).ask("Enter runs it, s skips it, q ends the rehearsal: "), "q");
         if (answer.equals("q")) {
             left = true;
         } else if (!answer.equals("s")) {
             RehearsedCommand done = RehearsedCommand.run(step.command(), command -> runner.run(command, roles));
-            say(done.describe());
+            println(done.describe());
             verified &= !step.command().verifies() || done.result().ok();
         }
     }
 
-    private void say(String text) {
+    private void println(String text) {
         context.terminal().err().println(text);
     }
 

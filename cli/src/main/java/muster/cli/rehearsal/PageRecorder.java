@@ -16,7 +16,7 @@ import muster.engine.history.RunFacts;
 import muster.engine.history.RunFolder;
 import muster.engine.history.Terminology;
 import muster.engine.report.Report;
-import muster.pages.runbook.Recording;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import muster.pages.view.RunbookFacts;
 
@@ -34,26 +34,26 @@ public final class PageRecorder {
 
     private PageRecorder() {}
 
-    public static Recording of(CliContext context, SiteKind kind, RehearsedPage rehearsal) throws IOException {
+    public static RunbookRecording of(CliContext context, SiteKind kind, RehearsedPage rehearsal) throws IOException {
         RunFolder run = rehearsal.run();
         Evidence evidence = run.evidence();
         Report report = RunFiles.report(context, run, evidence);
         RunFacts facts = evidence.facts();
-        return new Recording(
+        return new RunbookRecording(
                 kind,
                 LocalDate.ofInstant(facts.started(), ZoneOffset.UTC).toString(),
                 "%s %s".formatted(Terminology.product(facts.store()), facts.storeVersion()),
                 report.findings().sentence(),
                 new RunbookFacts(report)
                         .figures().stream()
-                                .map(fact -> new Recording.Figure(fact.word(), fact.text()))
+                                .map(fact -> new RunbookRecording.Figure(fact.word(), fact.text()))
                                 .toList(),
                 rehearsal.commands().stream()
                         .map(each -> output(context, kind, each))
                         .toList());
     }
 
-    private static Recording.Output output(CliContext context, SiteKind kind, RehearsedCommand each) {
+    private static RunbookRecording.Output output(CliContext context, SiteKind kind, RehearsedCommand each) {
         String part = PARTS.getOrDefault(each.command().section(), "");
         String when = part.equals("verify") ? "after the recovery:" : "while the fault was active:";
         List<String> lines = Stream.of(each.result().out(), each.result().err())
@@ -63,7 +63,7 @@ public final class PageRecorder {
                 .filter(line -> !line.isBlank())
                 .map(line -> line.length() > COLUMNS ? line.substring(0, COLUMNS) + "…" : line)
                 .toList();
-        return new Recording.Output(
+        return new RunbookRecording.Output(
                 part,
                 each.command().text(),
                 kind == SiteKind.lab

@@ -102,7 +102,7 @@ public final class DrillCommandRunner {
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
             DrillProgress progress = new DrillProgress(line, terminal.errStyle());
             try (DrillMonitoring watching = DrillMonitoring.begin(
-                    context, monitoring, cluster.site(), request, warning -> line.say("  " + warning))) {
+                    context, monitoring, cluster.site(), request, warning -> line.println("  " + warning))) {
                 Runner runner = watching == null
                         ? new Runner(
                                 cluster.runContext(), context.state(), List.of(progress, subscriber), progress::follow)

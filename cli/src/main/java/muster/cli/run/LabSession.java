@@ -42,14 +42,14 @@ public final class LabSession {
     public int inside(Inside inside) throws InterruptedException {
         Optional<Lab> up = context.sites().lab();
         if (up.isEmpty()) {
-            new LabUpProgress(context).up(flags.shape(drill), true);
+            new LabUpProgress(context).up(flags.spec(drill), true);
             return Exit.ENTER_LAB;
         }
         LabFacts facts = up.get().facts();
-        if (!facts.shape().has(drill.store())) {
+        if (!facts.spec().has(drill.store())) {
             throw up.get().without(drill.store());
         }
-        flags.refuseOther(facts.shape());
+        flags.refuseOther(facts.spec());
         if (!context.sites().insideLab()) {
             return Exit.ENTER_LAB;
         }

@@ -21,18 +21,18 @@ public final class LabUpProgress {
         this.context = context;
     }
 
-    public Lab.Started up(LabSpec shape, boolean ephemeral) throws InterruptedException {
+    public Lab.Started up(LabSpec spec, boolean ephemeral) throws InterruptedException {
         new K3sLabSite(context.sites()).requireDown();
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
             Lab.Started started =
-                    Lab.up(context.state().lab(), shape, ephemeral, text -> line.set(() -> "lab: " + text));
+                    Lab.up(context.state().lab(), spec, ephemeral, text -> line.set(() -> "lab: " + text));
             line.set(null);
             if (!started.already()) {
-                line.say(terminal.errStyle()
+                line.println(terminal.errStyle()
                         .faint("lab: %s, healthy after %.1f s"
-                                .formatted(shape.describe(), (System.nanoTime() - before) / 1e9)));
+                                .formatted(spec.describe(), (System.nanoTime() - before) / 1e9)));
             }
             return started;
         }
@@ -50,7 +50,7 @@ public final class LabUpProgress {
 
                 line.set(null);
                 if (!started.already()) {
-                    line.say(terminal.errStyle()
+                    line.println(terminal.errStyle()
                             .faint("lab: %s, ready after %.0f s"
                                     .formatted(started.lab().facts().describe(), (System.nanoTime() - before) / 1e9)));
                 }
@@ -72,7 +72,7 @@ public final class LabUpProgress {
         if (context.terminal().live()) {
             line.set(() -> "lab: " + text);
         } else {
-            line.say("lab: " + text);
+            line.println("lab: " + text);
         }
     }
 }

@@ -47,7 +47,7 @@ public final class TwoStoreLab {
             return Exit.ENTER_LAB;
         }
         for (String store : List.of(LabSite.ETCD, LabSite.POSTGRES)) {
-            if (!lab.get().facts().shape().has(store)) {
+            if (!lab.get().facts().spec().has(store)) {
                 throw lab.get().without(store);
             }
         }

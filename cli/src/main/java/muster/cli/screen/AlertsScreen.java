@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import muster.telemetry.alerts.AlertFinding;
 import muster.telemetry.alerts.AlertReplay;
-import muster.telemetry.alerts.Intervals;
+import muster.telemetry.alerts.PrometheusIntervals;
 
 /** Shows which alerts a drill would have fired, and when. */
 public final class AlertsScreen {
@@ -19,7 +19,7 @@ public final class AlertsScreen {
     }
 
     /** Returns the text to print, with one line for each alert in the order of the rules. */
-    public String show(String run, Duration fault, Intervals intervals, List<AlertFinding> findings) {
+    public String show(String run, Duration fault, PrometheusIntervals intervals, List<AlertFinding> findings) {
         StringBuilder text = new StringBuilder();
         text.append(style.strong(run)).append('\n');
         String how = "The fault lasted %s. Prometheus scrapes every %s and evaluates every %s."

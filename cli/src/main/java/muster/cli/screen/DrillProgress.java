@@ -28,7 +28,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     private final Map<String, Begun> began = new LinkedHashMap<>();
 
     private final Map<Integer, String> affected = new HashMap<>();
-    private final Map<Integer, Long> healsBy = new HashMap<>();
+    private final Map<Integer, Long> recoveryDeadlines = new HashMap<>();
     private Terminology terms = Terminology.of("");
     private @Nullable LiveStats liveStats;
 
@@ -57,27 +57,30 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             case Event.LockTaken lock -> {}
             case Event.LockReleased lock -> {}
             case Event.FaultArmed fault ->
-                healsBy.put(fault.injection(), entry.atNanos() + fault.within().toNanos());
+                recoveryDeadlines.put(
+                        fault.injection(), entry.atNanos() + fault.within().toNanos());
             case Event.FaultInjected fault -> {}
             case Event.FaultVerified fault -> done(name(fault.injection()), null, fault.evidence());
-            case Event.FaultIneffective fault -> trouble(name(fault.injection()), "NOT EFFECTIVE: " + fault.evidence());
-            case Event.FaultEndedEarly fault -> trouble(name(fault.injection()), "ENDED EARLY: " + fault.evidence());
+            case Event.FaultIneffective fault ->
+                printProblem(name(fault.injection()), "NOT EFFECTIVE: " + fault.evidence());
+            case Event.FaultEndedEarly fault ->
+                printProblem(name(fault.injection()), "ENDED EARLY: " + fault.evidence());
             case Event.RecoveryStarted fault -> line.set(() -> "  … heal         " + name(fault.injection()));
             case Event.FaultRecovered fault -> {}
             case Event.RecoveryVerified fault -> done("heal", null, fault.evidence());
-            case Event.FaultDisarmed fault -> healsBy.remove(fault.injection());
+            case Event.FaultDisarmed fault -> recoveryDeadlines.remove(fault.injection());
             case Event.FaultClosed fault -> {}
-            case Event.RecoveryFailed fault -> trouble("heal", "NOT RECOVERED: " + fault.evidence());
+            case Event.RecoveryFailed fault -> printProblem("heal", "NOT RECOVERED: " + fault.evidence());
             case Event.ActionStarted action -> {}
             case Event.ActionCompleted action -> {}
-            case Event.ActionFailed action -> trouble("act", "FAILED: " + action.why());
+            case Event.ActionFailed action -> printProblem("act", "FAILED: " + action.why());
             case Event.ActionIncomplete action ->
-                trouble("act", "INCOMPLETE: %s: %s".formatted(action.what(), action.remedy()));
+                printProblem("act", "INCOMPLETE: %s: %s".formatted(action.what(), action.remedy()));
             case Event.RedundancyReached reached -> reached(reached);
-            case Event.RedundancyMissed missed -> trouble("redundancy", missed.text());
+            case Event.RedundancyMissed missed -> printProblem("redundancy", missed.text());
             case Event.PausesMeasured _, Event.OwnCost _ -> {}
             case Event.LoadShed shed ->
-                trouble("load", "%d calls were not sent: too many in flight".formatted(shed.calls()));
+                printProblem("load", "%d calls were not sent: too many in flight".formatted(shed.calls()));
             case Event.ReadBack back -> done("read back", null, "%d writes found".formatted(back.found()));
             case Event.Salvaged salvaged ->
                 done(
@@ -94,8 +97,8 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             case Event.ClusterStateChanged seen ->
                 done("seen", null, "%s: %s, was %s".formatted(seen.what(), seen.now(), seen.before()));
             case Event.Interrupted signal ->
-                trouble("interrupted", "by %s; all open faults were reverted".formatted(signal.signal()));
-            case Event.RunFailed failed -> trouble("failed", failed.why());
+                printProblem("interrupted", "by %s; all open faults were reverted".formatted(signal.signal()));
+            case Event.RunFailed failed -> printProblem("failed", failed.why());
             case Event.RunEnded ended -> line.set(null);
         }
     }
@@ -103,10 +106,10 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     /** Describes when the last node will have reverted its faults without Muster; empty if no faults are open. */
     public synchronized String recoversWithin() {
         LiveStats running = liveStats;
-        if (healsBy.isEmpty() || running == null) {
+        if (recoveryDeadlines.isEmpty() || running == null) {
             return "";
         }
-        long left = Collections.max(healsBy.values()) - running.nowNanos();
+        long left = Collections.max(recoveryDeadlines.values()) - running.nowNanos();
         return "; the nodes recover on their own within %d s".formatted(Math.max(0, left / 1_000_000_000 + 1));
     }
 
@@ -124,7 +127,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
         if (step.doubt() == null) {
             done(begun.word(), atNanos - begun.atNanos(), step.text());
         } else {
-            trouble(begun.word(), "%s: %s".formatted(step.doubt(), step.text()));
+            printProblem(begun.word(), "%s: %s".formatted(step.doubt(), step.text()));
         }
     }
 
@@ -142,7 +145,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             done("clean up", null, "%d keys deleted, none left".formatted(removed.keys()));
             return;
         }
-        trouble("clean up", "%d keys of the workload are still there".formatted(removed.left()));
+        printProblem("clean up", "%d keys of the workload are still there".formatted(removed.left()));
     }
 
     private String name(int injection) {
@@ -150,12 +153,12 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     }
 
     private void done(String what, @Nullable Long nanos, String text) {
-        line.say(row("✓", what, nanos, text).replaceFirst("✓", style.good("✓")));
+        line.println(row("✓", what, nanos, text).replaceFirst("✓", style.good("✓")));
         resume();
     }
 
-    private void trouble(String what, String text) {
-        line.say(row("✗", what, null, text).replaceFirst("✗", style.bad("✗")));
+    private void printProblem(String what, String text) {
+        line.println(row("✗", what, null, text).replaceFirst("✗", style.bad("✗")));
         resume();
     }
 
@@ -193,7 +196,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
                         : terms.role(state.role());
             case StatusSample.ConnectionRefused closed -> "dead";
             case StatusSample.TimedOut timedOut -> "silent";
-            case StatusSample.InvalidResponse invalid -> "garbled";
+            case StatusSample.InvalidResponse invalid -> "invalid answer";
         };
     }
 

@@ -18,7 +18,7 @@ import muster.sites.registry.SiteEntry;
 public final class ExamScreen {
 
     /** How a person enters the lab during an exam or a practice. */
-    static final String ENTRANCE = """
+    static final String LAB_ACCESS = """
             In a second terminal:
               muster status --watch      the roles of all members
               muster lab shell m1        a shell on the node of m1; also m2, m3, p1, p2
@@ -41,7 +41,7 @@ public final class ExamScreen {
 
     /** Returns the tasks, and how to enter the lab. */
     public String labTasks() {
-        return tasks() + ENTRANCE;
+        return tasks() + LAB_ACCESS;
     }
 
     /** Returns the tasks, the servers of a site, and how to reach them. */

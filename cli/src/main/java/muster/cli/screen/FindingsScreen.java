@@ -46,9 +46,9 @@ public final class FindingsScreen {
                                     longest.endpoint(),
                                     longest.outcome()));
         }
-        String doubt = findings.facts().latencyCaveat();
-        if (doubt != null) {
-            add(screen, "latencies", "not valid: %s".formatted(doubt));
+        String caveat = findings.facts().latencyCaveat();
+        if (caveat != null) {
+            add(screen, "latencies", "not valid: %s".formatted(caveat));
         }
         if (findings.instrument().worstStallNanos() >= 0) {
             add(

@@ -13,11 +13,11 @@ public final class LiveLine implements AutoCloseable {
     private final PrintStream terminal;
     private final int columns;
     private final @Nullable Thread painter;
-    private @Nullable Supplier<String> words;
+    private @Nullable Supplier<String> textSource;
 
     /**
      * @param terminal the stream to print on
-     * @param live false if the stream is not a terminal; then only {@link #say} prints anything
+     * @param live false if the stream is not a terminal; then only {@link #println} prints anything
      * @param columns the width of the terminal
      */
     public LiveLine(PrintStream terminal, boolean live, int columns) {
@@ -28,14 +28,14 @@ public final class LiveLine implements AutoCloseable {
 
     /** Sets the text of the line; null to remove it. */
     public synchronized void set(@Nullable Supplier<String> supplier) {
-        words = supplier;
+        textSource = supplier;
         if (supplier == null) {
             erase();
         }
     }
 
     /** Prints a permanent line above the live one. */
-    public synchronized void say(String line) {
+    public synchronized void println(String line) {
         erase();
         terminal.println(line);
         terminal.flush();
@@ -61,7 +61,7 @@ public final class LiveLine implements AutoCloseable {
     }
 
     private synchronized void repaint() {
-        Supplier<String> supplier = words;
+        Supplier<String> supplier = textSource;
         if (supplier == null || painter == null || painter.isInterrupted()) {
             return;
         }

@@ -96,7 +96,7 @@ final class NodesSection {
             return List.of();
         }
         TextTable table = new TextTable(false, false, false, true, false, true, false, false)
-                .row("node", "role", "ready", "heard", "k3s", "restarts", "etcd member", "voter, told");
+                .row("node", "role", "ready", "heard", "k3s", "restarts", "etcd member", "voter, reported");
         for (StatusDocument.Node row : nodes) {
             boolean server = row.unit().equals(StatusDocument.Node.SERVER);
             table.row(

@@ -54,7 +54,8 @@ public final class PlanScreen {
         if (plan.faults().isEmpty()) {
             return "Nothing is broken; what happens meanwhile is recorded.";
         }
-        String whom = plan.faults().stream().map(Plan.PlannedFault::member).collect(Collectors.joining(", "));
+        String targetText =
+                plan.faults().stream().map(Plan.PlannedFault::member).collect(Collectors.joining(", "));
         String warning = plan.exceeds() ? " This exceeds the cluster's fault tolerance." : "";
         long recoversWithin = plan.faults().stream()
                 .mapToLong(fault -> fault.recoversWithin().toSeconds())
@@ -64,7 +65,7 @@ public final class PlanScreen {
                 .formatted(
                         plan.leader(),
                         plan.arithmetic(),
-                        whom,
+                        targetText,
                         warning,
                         sentence,
                         plan.length().toSeconds(),

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.history.ByteSize;
 import muster.kubernetes.postgres.PostgresPod;
-import muster.postgres.status.Contact;
 import muster.postgres.status.PostgresFinding;
 import muster.postgres.status.PostgresStatus;
+import muster.postgres.status.Reachability;
 import muster.sites.status.StatusDocument;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ final class PostgresSection {
 
     private static String name(PostgresStatus status) {
         long servers = status.servers().stream()
-                .filter(row -> row.sameAs() == null && row.contact() != Contact.POOLER)
+                .filter(row -> row.sameAs() == null && row.contact() != Reachability.POOLER)
                 .count();
         return "%s · PostgreSQL %s · %d %s"
                 .formatted(status.site(), status.version(), servers, servers == 1 ? "server" : "servers");

@@ -26,7 +26,7 @@ public final class PracticeScreen {
 
     /** Returns what to do, and how to enter the lab. */
     public String labTask() {
-        return task("in the lab") + ExamScreen.ENTRANCE;
+        return task("in the lab") + ExamScreen.LAB_ACCESS;
     }
 
     /**

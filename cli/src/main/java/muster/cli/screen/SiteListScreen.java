@@ -75,12 +75,12 @@ public final class SiteListScreen {
 
     private static List<String> hosts(PlainHosts hosts) {
         TextTable table = new TextTable(false, false, false).row("host", "unit", "clients reach it at");
-        hosts.etcd().forEach(each -> table.row(each.node(), hosts.etcdUnit(), way(each)));
+        hosts.etcd().forEach(each -> table.row(each.node(), hosts.etcdUnit(), route(each)));
         hosts.postgres().forEach(each -> table.row(each.node(), hosts.postgresUnit(), each.url()));
         return table.lines();
     }
 
-    private static String way(PlainHosts.Server server) {
+    private static String route(PlainHosts.Server server) {
         return server.inner() == null ? server.url() : server.url() + " (ssh tunnel)";
     }
 

@@ -9,8 +9,8 @@ import muster.postgres.reconcile.LosingNode;
 import muster.postgres.reconcile.Precondition;
 import muster.postgres.reconcile.SalvageReport;
 import muster.postgres.reconcile.SplitBrainReport;
+import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.Unsalvageable;
-import muster.postgres.reconcile.Verification;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a split brain: where the two primaries diverged, their differences, and what cannot be salvaged. */
@@ -154,9 +154,12 @@ public final class SplitBrainScreen {
      * @param shorten abbreviates paths
      */
     public String ending(
-            @Nullable SalvageReport salvage, String kept, Verification verification, Function<Path, String> shorten) {
+            @Nullable SalvageReport salvage,
+            String kept,
+            StandbyVerification verification,
+            Function<Path, String> shorten) {
         StringBuilder screen = new StringBuilder("\n");
-        for (Verification.Proof proof : verification.proofs()) {
+        for (StandbyVerification.Proof proof : verification.proofs()) {
             String word = switch (proof.result()) {
                 case HOLDS -> "holds";
                 case BROKEN -> "broken";

@@ -80,7 +80,7 @@ final class StatusSection {
         int gap = Paragraph.COLUMNS - name.length() - summary.length();
         String painted = switch (exit) {
             case 0 -> style.good(summary);
-            case 2 -> style.doubtful(summary);
+            case 2 -> style.warning(summary);
             default -> style.bad(summary);
         };
         return gap >= 2 ? style.strong(name) + " ".repeat(gap) + painted : style.strong(name) + "\n" + painted;

@@ -18,8 +18,8 @@ public record Style(boolean on) {
     }
 
     /** Formats an undecided result. */
-    public String doubtful(String text) {
-        return paint(TerminalCode.DOUBTFUL, text);
+    public String warning(String text) {
+        return paint(TerminalCode.WARNING, text);
     }
 
     /** Formats the most important text. */
@@ -37,7 +37,7 @@ public record Style(boolean on) {
         return switch (word) {
             case "holds" -> good("holds");
             case "broken" -> bad("BROKEN");
-            default -> doubtful(word);
+            default -> warning(word);
         };
     }
 

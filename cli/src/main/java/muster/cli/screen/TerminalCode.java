@@ -13,7 +13,7 @@ public enum TerminalCode {
     /** Bold and red. */
     BAD('\uFDD1', "\u001b[1;31m"),
     /** Yellow. */
-    DOUBTFUL('\uFDD2', "\u001b[33m"),
+    WARNING('\uFDD2', "\u001b[33m"),
     /** Bold. */
     STRONG('\uFDD3', "\u001b[1m"),
     /** Faint. */

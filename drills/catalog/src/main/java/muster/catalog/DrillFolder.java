@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.catalog.shape.Nearest;
+import muster.catalog.shape.SpellingSuggestion;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.history.UserException;
@@ -91,9 +91,9 @@ public record DrillFolder(Path path) {
         if (names.contains(nameOrFile)) {
             return DrillReader.read(file(nameOrFile));
         }
-        Optional<String> near = Nearest.to(nameOrFile, names);
+        Optional<String> near = SpellingSuggestion.to(nameOrFile, names);
         throw UserException.usage(
-                ErrorMessage.of("unknown-drill", "no drill is called %s%s", nameOrFile, meant(near)),
+                ErrorMessage.of("unknown-drill", "no drill is called %s%s", nameOrFile, suggestion(near)),
                 near.map(name -> Suggestion.of("muster drills show %s", name)).orElse(Suggestion.of(SEE)));
     }
 
@@ -109,7 +109,11 @@ public record DrillFolder(Path path) {
         }
         String name = withoutEnding(String.valueOf(asGiven.getFileName()));
         throw UserException.usage(
-                ErrorMessage.of("no-such-file", "%s: there is no such file%s", file, meant(Nearest.to(name, names()))),
+                ErrorMessage.of(
+                        "no-such-file",
+                        "%s: there is no such file%s",
+                        file,
+                        suggestion(SpellingSuggestion.to(name, names()))),
                 SEE);
     }
 
@@ -122,7 +126,7 @@ public record DrillFolder(Path path) {
         }
     }
 
-    private static String meant(Optional<String> near) {
+    private static String suggestion(Optional<String> near) {
         return near.map(name -> "; did you mean %s?".formatted(name)).orElse("");
     }
 

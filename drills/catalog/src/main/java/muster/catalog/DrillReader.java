@@ -76,7 +76,7 @@ public final class DrillReader {
     }
 
     private static Optional<Function<String, Drill>> drill(YamlNode root, YamlProblems problems) {
-        return DrillWords.SHAPE.read(EarlierWords.replace(root), "a drill", problems);
+        return DrillSyntax.SHAPE.read(DeprecatedNames.replace(root), "a drill", problems);
     }
 
     private static String text(Path path) {

@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
 import muster.catalog.shape.ChoiceWord;
-import muster.catalog.shape.Converted;
-import muster.catalog.shape.Either;
+import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
 import muster.catalog.shape.IntegerShape;
 import muster.catalog.shape.ListShape;
-import muster.catalog.shape.Named;
+import muster.catalog.shape.NamedShape;
 import muster.catalog.shape.ProseShape;
+import muster.catalog.shape.TextOrStructureShape;
 import muster.catalog.shape.ValueShape;
 
 /**
@@ -40,7 +40,7 @@ public final class DrillSchema {
 
     private final Set<String> named = new HashSet<>();
 
-    private final Deque<Named<?>> pending = new ArrayDeque<>();
+    private final Deque<NamedShape<?>> pending = new ArrayDeque<>();
 
     private DrillSchema(JsonGenerator json) {
         this.json = json;
@@ -71,10 +71,10 @@ public final class DrillSchema {
         json.writeStringField("$schema", DIALECT);
         json.writeStringField("title", "A drill of Muster");
         json.writeStringField("$comment", "Made from the reader's table of words; a test compares the two.");
-        body(DrillWords.SHAPE);
+        body(DrillSyntax.SHAPE);
         json.writeObjectFieldStart("$defs");
         while (!pending.isEmpty()) {
-            Named<?> next = pending.removeFirst();
+            NamedShape<?> next = pending.removeFirst();
             json.writeObjectFieldStart(next.name());
             body(next.shape().get());
             json.writeEndObject();
@@ -87,12 +87,12 @@ public final class DrillSchema {
         switch (shape) {
             case ProseShape text -> text(text);
             case FormattedShape<?> written -> pattern(written.pattern());
-            case IntegerShape whole -> whole(whole);
+            case IntegerShape integer -> integer(integer);
             case ListShape<?> rows -> rows(rows);
             case Fields<?> fields -> fields(fields.fields());
             case Choice<?> choice -> choice(choice);
-            case Converted<?, ?> converted -> body(converted.shape());
-            case Either<?> either -> {
+            case ConvertedShape<?, ?> converted -> body(converted.shape());
+            case TextOrStructureShape<?> either -> {
                 json.writeArrayFieldStart("anyOf");
                 for (ValueShape<?> each : List.of(either.text(), either.structure())) {
                     json.writeStartObject();
@@ -101,7 +101,7 @@ public final class DrillSchema {
                 }
                 json.writeEndArray();
             }
-            case Named<?> reference -> {
+            case NamedShape<?> reference -> {
                 if (named.add(reference.name())) {
                     pending.addLast(reference);
                 }
@@ -120,10 +120,10 @@ public final class DrillSchema {
         json.writeStringField("pattern", pattern.pattern());
     }
 
-    private void whole(IntegerShape whole) throws IOException {
+    private void integer(IntegerShape integer) throws IOException {
         json.writeStringField("type", "integer");
-        json.writeNumberField("minimum", whole.least());
-        json.writeNumberField("maximum", whole.most());
+        json.writeNumberField("minimum", integer.least());
+        json.writeNumberField("maximum", integer.most());
     }
 
     private void rows(ListShape<?> rows) throws IOException {

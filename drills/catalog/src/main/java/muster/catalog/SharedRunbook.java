@@ -2,9 +2,9 @@ package muster.catalog;
 
 import java.util.List;
 import muster.catalog.shape.ChoiceWord;
-import muster.catalog.shape.Converted;
+import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.ListShape;
-import muster.catalog.shape.Placed;
+import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.ValueShape;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
@@ -17,16 +17,16 @@ final class SharedRunbook {
     private SharedRunbook() {}
 
     static List<ChoiceWord<List<RunbookStep>>> steps() {
-        return PARTS.words("steps", "step", list("step", RunbookStepWords.STEP));
+        return PARTS.words("steps", "step", list("step", RunbookStepSyntax.STEP));
     }
 
     static List<ChoiceWord<List<RunbookDecision>>> decisions() {
-        return PARTS.words("decisions", "decision", list("decision", RunbookStepWords.DECISION));
+        return PARTS.words("decisions", "decision", list("decision", RunbookStepSyntax.DECISION));
     }
 
     private static <T> ValueShape<List<T>> list(String noun, ValueShape<T> shape) {
-        return new Converted<>(
+        return new ConvertedShape<>(
                 new ListShape<>(noun, shape),
-                values -> values.stream().map(Placed::value).toList());
+                values -> values.stream().map(LocatedValue::value).toList());
     }
 }

@@ -130,7 +130,7 @@ steps:
       where: primary
       run: |
         {psql} -c "SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots"
-      shows: A slot that is not `active` keeps WAL until the disk is full. `lost` means that its standby must be copied anew.
+      shows: A slot that is not `active` keeps WAL until the disk is full. `lost` means that its standby must be copied again.
   postgres-waiting:
     - do: Do commits wait for a standby?
       where: primary
@@ -169,7 +169,7 @@ steps:
   postgres-rejoin:
     - do: |
         Rewind the old primary while it is stopped. This needs `wal_log_hints` or data checksums, and all WAL since the fork; otherwise copy
-        the server anew with `pg_basebackup`.
+        the server again with `pg_basebackup`.
       where: member
       change: "{postgres-rewind}"
     - do: |

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.check.BrokenGuarantees;
+import muster.engine.check.DurationLimit;
 import muster.engine.check.Elections;
-import muster.engine.check.Limit;
 import muster.engine.check.Linearizable;
 import muster.engine.check.LocalReadsAnswer;
 import muster.engine.check.LossesSalvaged;
@@ -86,7 +86,7 @@ class DrillReaderTest {
                                         new ProcessKill(), new Target.Leader(), Duration.ofSeconds(5), List.of()),
                                 new Step.AwaitRedundancy(Duration.ofSeconds(30))),
                         List.of(
-                                new WriteGap(new Limit.Predicted()),
+                                new WriteGap(new DurationLimit.Predicted()),
                                 new LostWrites(0),
                                 new Linearizable(),
                                 new Elections(2)),
@@ -133,7 +133,7 @@ class DrillReaderTest {
                                 new ProcessKill(), new Target.QuorumOfMembers(), Duration.ofSeconds(9), List.of()))));
         assertThat(drill.expect())
                 .contains(
-                        new WriteGap(new Limit.Fixed(Duration.ofMillis(1_500))),
+                        new WriteGap(new DurationLimit.Fixed(Duration.ofMillis(1_500))),
                         new WritesStop(),
                         new LocalReadsAnswer());
     }

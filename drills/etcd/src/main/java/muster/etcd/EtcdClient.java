@@ -38,7 +38,7 @@ final class EtcdClient implements Client {
     private final RunKeys keys;
     private final PutOption leased;
     private final MemberNames names;
-    private final Map<Long, CompletableFuture<Outcome>> underWay = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Outcome>> inFlight = new ConcurrentHashMap<>();
     private final AtomicLong sent = new AtomicLong();
     private volatile boolean closed;
 
@@ -57,12 +57,12 @@ final class EtcdClient implements Client {
         }
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long turn = sent.getAndIncrement();
-        underWay.put(turn, outcome);
+        inFlight.put(turn, outcome);
         if (closed) {
             outcome.complete(new Outcome.Unknown("its client was closed"));
         }
         var _ = dispatch(call).whenComplete((acked, error) -> {
-            underWay.remove(turn);
+            inFlight.remove(turn);
             outcome.complete(error == null ? Objects.requireNonNull(acked) : EtcdOutcomes.of(error));
         });
         return outcome;
@@ -130,7 +130,7 @@ final class EtcdClient implements Client {
     @Override
     public void close() {
         closed = true;
-        for (CompletableFuture<Outcome> outcome : underWay.values()) {
+        for (CompletableFuture<Outcome> outcome : inFlight.values()) {
             outcome.complete(new Outcome.Unknown("its client was closed"));
         }
         client.close();

@@ -148,7 +148,7 @@ final class EtcdDiagnosis {
         }
     }
 
-    /** A member with entries that the cluster lacks was not removed: the cluster was reset, or began anew after a loss of data. */
+    /** A member with entries that the cluster lacks was not removed: the cluster was reset, or started empty after a loss of data. */
     private void notListed(MemberAnswer answer) {
         String name = answer.asked().name();
         EtcdMemberStatus status = answer.status();

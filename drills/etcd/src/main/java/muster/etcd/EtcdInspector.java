@@ -23,7 +23,7 @@ public final class EtcdInspector {
     private final EtcdStore store;
     private final EtcdCommands commands;
     private final MemberSurvey survey;
-    private final Map<String, Long> heardNanos = new HashMap<>();
+    private final Map<String, Long> lastResponseNanos = new HashMap<>();
     private List<ListedEtcdMember> listed = List.of();
 
     /**
@@ -134,9 +134,9 @@ public final class EtcdInspector {
         MemberAnswer answer = member.answer();
         EtcdMemberStatus status = member.status();
         if (member.answers()) {
-            heardNanos.put(member.name(), now);
+            lastResponseNanos.put(member.name(), now);
         }
-        @Nullable Long heard = heardNanos.get(member.name());
+        @Nullable Long lastResponse = lastResponseNanos.get(member.name());
         EtcdMemberStatus leader = raft.leader() == null ? null : raft.leader().status();
         String role = EtcdStatusText.role(member);
         return new ClusterStatus.Row(
@@ -155,7 +155,7 @@ public final class EtcdInspector {
                 status == null ? null : status.version(),
                 status == null ? List.of() : status.alarms(new MemberNames()),
                 answer == null ? null : answer.tookNanos(),
-                heard == null ? null : now - heard);
+                lastResponse == null ? null : now - lastResponse);
     }
 
     private static ClusterStatus.Row row(Membership.Stray stray) {

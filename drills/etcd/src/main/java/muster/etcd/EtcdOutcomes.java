@@ -21,7 +21,7 @@ final class EtcdOutcomes {
     private static final Set<String> VAGUE = Set.of("io exception", "http2 exception");
 
     /** The internal details that gRPC appends to its message when a connection fails during the TLS handshake. */
-    private static final Pattern INNARDS = Pattern.compile("\\R?Channel Pipeline: \\[[^]]*]");
+    private static final Pattern PIPELINE_DETAILS = Pattern.compile("\\R?Channel Pipeline: \\[[^]]*]");
 
     private EtcdOutcomes() {}
 
@@ -78,7 +78,7 @@ final class EtcdOutcomes {
         if (description == null) {
             return status.getCode().toString();
         }
-        return ForeignText.line(INNARDS.matcher(description).replaceAll(""));
+        return ForeignText.line(PIPELINE_DETAILS.matcher(description).replaceAll(""));
     }
 
     /** Returns the first cause of this type; null if there is none. */

@@ -146,14 +146,14 @@ final class EtcdRunData {
                 .getCount();
     }
 
-    private <T> T any(String what, long untilNanos, Function<Client, CompletableFuture<T>> question)
+    private <T> T any(String what, long untilNanos, Function<Client, CompletableFuture<T>> request)
             throws InterruptedException {
         List<String> errors = new ArrayList<>();
         while (true) {
             errors.clear();
             for (Member member : members) {
                 long left = untilNanos - System.nanoTime();
-                CompletableFuture<T> answer = question.apply(clients.apply(member));
+                CompletableFuture<T> answer = request.apply(clients.apply(member));
                 try {
                     return answer.get(Math.clamp(left, LEAST.toNanos(), TURN.toNanos()), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException e) {

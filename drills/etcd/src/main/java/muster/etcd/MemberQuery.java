@@ -136,12 +136,12 @@ final class MemberQuery implements AutoCloseable {
      * @param serializable true for a local read, which may be stale; false for a linearizable read
      */
     Outcome read(Member member, boolean serializable, Duration deadline) throws InterruptedException {
-        RangeRequest question = RangeRequest.newBuilder()
+        RangeRequest request = RangeRequest.newBuilder()
                 .setKey(KEY)
                 .setCountOnly(true)
                 .setSerializable(serializable)
                 .build();
-        return ask(member, deadline, KVGrpc.getRangeMethod(), question, this::acked, EtcdOutcomes::of);
+        return ask(member, deadline, KVGrpc.getRangeMethod(), request, this::acked, EtcdOutcomes::of);
     }
 
     /**

@@ -43,7 +43,7 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
         Map<Cluster, List<MemberAnswer>> clusters = new LinkedHashMap<>();
         for (MemberAnswer answer : answers) {
             if (answer.identified()) {
-                Cluster cluster = new Cluster(answer.cluster(), startedAnew(answer, answers) ? answer.id() : "");
+                Cluster cluster = new Cluster(answer.cluster(), reinitialized(answer, answers) ? answer.id() : "");
                 clusters.computeIfAbsent(cluster, missing -> new ArrayList<>()).add(answer);
             }
         }
@@ -61,7 +61,7 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
      * A cluster.
      *
      * @param id its cluster id
-     * @param founder the id of the member that started it anew with the id of an older cluster; empty for the older cluster
+     * @param founder the id of the member that initialized it with the id of an older cluster; empty for the older cluster
      */
     private record Cluster(long id, String founder) {}
 
@@ -69,7 +69,7 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
      * Returns whether a member lost its data and started a new cluster. etcd derives the ids of the first member and its cluster from an address,
      * so that they are the old ones. K3s gives the member a new name.
      */
-    private static boolean startedAnew(MemberAnswer answer, List<MemberAnswer> answers) {
+    private static boolean reinitialized(MemberAnswer answer, List<MemberAnswer> answers) {
         String name = answer.list().name(answer.id());
         return !name.isEmpty()
                 && answers.stream()

@@ -129,7 +129,7 @@ final class EtcdGrpcTest extends StoreContract {
             assertThat(other.inspect(member, 0, DEADLINE).response())
                     .isInstanceOfSatisfying(
                             StatusSample.InvalidResponse.class,
-                            garbled -> assertThat(garbled.why()).contains("not signed by the CA"));
+                            invalid -> assertThat(invalid.why()).contains("not signed by the CA"));
         }
     }
 

@@ -85,11 +85,11 @@ final class EtcdTlsTest extends StoreContract {
         }
     }
 
-    private static void assertGarbled(StatusSample.Response response, String text) {
+    private static void assertInvalid(StatusSample.Response response, String text) {
         assertThat(response)
                 .isInstanceOfSatisfying(
                         StatusSample.InvalidResponse.class,
-                        garbled -> assertThat(garbled.why()).contains(text));
+                        invalid -> assertThat(invalid.why()).contains(text));
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ final class EtcdTlsTest extends StoreContract {
     @Test
     void missingClientCertificate_isReportedAndCallRefused() throws Exception {
         EtcdAccess access = EtcdAccess.tls(certificates.file("ca.pem"));
-        assertGarbled(inspect(access, members().getFirst()), "a client certificate; give --cert FILE --key FILE");
+        assertInvalid(inspect(access, members().getFirst()), "a client certificate; give --cert FILE --key FILE");
         assertThat(write(access, members().getFirst())).isInstanceOf(Outcome.Refused.class);
     }
 
@@ -111,14 +111,14 @@ final class EtcdTlsTest extends StoreContract {
     void clientCertificateOfAnotherCa_isRejected() throws Exception {
         EtcdAccess access = EtcdAccess.tls(
                 certificates.file("ca.pem"), certificates.file("stranger.pem"), certificates.file("stranger.key"));
-        assertGarbled(inspect(access, members().getFirst()), "rejects the client certificate");
+        assertInvalid(inspect(access, members().getFirst()), "rejects the client certificate");
         assertThat(write(access, members().getFirst())).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
     void serverOfAnotherCa_isNotTrusted() throws Exception {
         EtcdAccess access = EtcdAccess.tls(certificates.file("stranger.pem"));
-        assertGarbled(inspect(access, members().getFirst()), "is not signed by the CA in --cacert");
+        assertInvalid(inspect(access, members().getFirst()), "is not signed by the CA in --cacert");
         assertThat(write(access, members().getFirst())).isInstanceOf(Outcome.Refused.class);
     }
 
@@ -128,7 +128,7 @@ final class EtcdTlsTest extends StoreContract {
                 "m1",
                 "local",
                 URI.create("https://localhost:" + members().getFirst().client().getPort()));
-        assertGarbled(inspect(certificates.client("sec1"), elsewhere), "is for another address");
+        assertInvalid(inspect(certificates.client("sec1"), elsewhere), "is for another address");
         assertThat(write(certificates.client("sec1"), elsewhere)).isInstanceOf(Outcome.Refused.class);
     }
 
@@ -138,7 +138,7 @@ final class EtcdTlsTest extends StoreContract {
                 "m1",
                 "local",
                 URI.create("http://127.0.0.1:" + members().getFirst().client().getPort()));
-        assertGarbled(inspect(EtcdAccess.plaintext(), plain), "speaks TLS, use https://");
+        assertInvalid(inspect(EtcdAccess.plaintext(), plain), "speaks TLS, use https://");
         assertThat(write(EtcdAccess.plaintext(), plain)).isInstanceOf(Outcome.Refused.class);
     }
 
@@ -152,7 +152,7 @@ final class EtcdTlsTest extends StoreContract {
                     "local",
                     URI.create("https://127.0.0.1:"
                             + plain.members().getFirst().client().getPort()));
-            assertGarbled(inspect(certificates.client("sec1"), member), "use http:// in its address");
+            assertInvalid(inspect(certificates.client("sec1"), member), "use http:// in its address");
             assertThat(write(certificates.client("sec1"), member)).isInstanceOf(Outcome.Refused.class);
         }
     }
@@ -167,7 +167,7 @@ final class EtcdTlsTest extends StoreContract {
                         "local",
                         URI.create("https://127.0.0.1:"
                                 + listener.member().client().getPort()));
-                assertGarbled(inspect(certificates.client("sec1"), member), "use http:// in its address");
+                assertInvalid(inspect(certificates.client("sec1"), member), "use http:// in its address");
             }
         }
     }

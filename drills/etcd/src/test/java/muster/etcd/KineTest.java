@@ -71,7 +71,7 @@ final class KineTest {
         assertThat(sample.response())
                 .isInstanceOfSatisfying(
                         StatusSample.InvalidResponse.class,
-                        garbled -> assertThat(garbled.why()).contains("kine"));
+                        invalid -> assertThat(invalid.why()).contains("kine"));
         assertThatThrownBy(() ->
                         new Planner(ScriptedSite.working(1)).plan(quorumLoss(), new LeadershipView(List.of(sample))))
                 .isInstanceOf(UserException.class)

@@ -39,7 +39,7 @@ public final class ApiServer implements AutoCloseable {
 
     private static final String SYSTEM = "kube-system";
     private static final String HEARTBEATS = "kube-node-lease";
-    private static final Duration FIRST_WORD = Duration.ofSeconds(4);
+    private static final Duration FIRST_RESPONSE_LIMIT = Duration.ofSeconds(4);
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
@@ -70,7 +70,7 @@ public final class ApiServer implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted
      */
     public ClusterFacts inspect() throws InterruptedException {
-        Greeting greeting = greet();
+        VersionResponse greeting = queryVersion();
         List<String> unseen = new ArrayList<>();
         List<Lease> system = leases(SYSTEM, unseen);
         Map<String, Instant> heartbeats = new HashMap<>();
@@ -160,22 +160,22 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** The result of the first request: the server's version and clock. */
-    private record Greeting(String version, Instant now, long aheadSeconds) {}
+    private record VersionResponse(String version, Instant now, long aheadSeconds) {}
 
-    private Greeting greet() throws InterruptedException {
+    private VersionResponse queryVersion() throws InterruptedException {
         HttpRequest request = client.getHttpClient()
                 .newHttpRequestBuilder()
                 .uri(server.resolve("/version"))
                 .build();
         CompletableFuture<HttpResponse<String>> asked = client.getHttpClient().sendAsync(request, String.class);
         try {
-            HttpResponse<String> answer = asked.get(FIRST_WORD.toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<String> answer = asked.get(FIRST_RESPONSE_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
             if (answer.code() == UNAUTHORIZED || answer.code() == FORBIDDEN) {
                 throw unauthorized();
             }
             Instant ours = Instant.now();
             Instant now = clock(answer, ours);
-            return new Greeting(
+            return new VersionResponse(
                     version(answer), now, Duration.between(ours, now).toSeconds());
         } catch (ExecutionException e) {
             throw unreachable(e);
@@ -186,7 +186,7 @@ public final class ApiServer implements AutoCloseable {
                             "api-server-silent",
                             "the API server %s does not answer within %d s",
                             server,
-                            FIRST_WORD.toSeconds()),
+                            FIRST_RESPONSE_LIMIT.toSeconds()),
                     e);
         }
     }
@@ -227,9 +227,9 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private <T> T ask(String what, Supplier<T> question) {
+    private <T> T ask(String what, Supplier<T> request) {
         try {
-            return question.get();
+            return request.get();
         } catch (KubernetesClientException e) {
             throw failed(what, e);
         }

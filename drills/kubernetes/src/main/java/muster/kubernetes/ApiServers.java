@@ -21,15 +21,15 @@ public record ApiServers(Kubeconfig kubeconfig, List<URI> servers) {
     /**
      * Returns the result from the first server that responds.
      *
-     * @param question the request; a {@link ClusterException} means that this server does not respond, and the next
+     * @param request the request; a {@link ClusterException} means that this server does not respond, and the next
      *     one is tried
      * @throws ClusterException the last server's, if no server responds
      */
-    public <T> T first(Function<URI, T> question) {
+    public <T> T first(Function<URI, T> request) {
         ClusterException silent = new ClusterException(ErrorMessage.of("no-api-server", "no API server is known"));
         for (URI server : servers) {
             try {
-                return question.apply(server);
+                return request.apply(server);
             } catch (ClusterException e) {
                 silent = e;
             }

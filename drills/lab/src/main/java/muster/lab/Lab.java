@@ -53,23 +53,23 @@ public final class Lab {
      *     the lab does not become healthy
      * @throws InterruptedException if this thread is interrupted; nothing remains
      */
-    public static Started up(Path path, LabSpec shape, boolean ephemeral, Consumer<String> progress)
+    public static Started up(Path path, LabSpec spec, boolean ephemeral, Consumer<String> progress)
             throws InterruptedException {
         LabFolder folder = new LabFolder(path);
         try (var _ = LabLock.take(folder, progress)) {
             Optional<Lab> running = find(path);
             if (running.isEmpty()) {
-                return new Started(new LabStarter(folder, shape, progress).raise(ephemeral), false);
+                return new Started(new LabStarter(folder, spec, progress).raise(ephemeral), false);
             }
             Lab lab = running.get();
-            if (!lab.facts.shape().serves(shape)) {
+            if (!lab.facts.spec().serves(spec)) {
                 throw new UserException(
                         ErrorMessage.of(
                                 "lab-has-another-shape",
                                 "a lab with %s is up, not one with %s",
-                                lab.facts.shape().describe(),
-                                shape.describe()),
-                        Suggestion.of("muster lab down && %s", shape.command()));
+                                lab.facts.spec().describe(),
+                                spec.describe()),
+                        Suggestion.of("muster lab down && %s", spec.command()));
             }
             return new Started(lab.facts.ephemeral() && !ephemeral ? lab.stay() : lab, true);
         }
@@ -130,10 +130,10 @@ public final class Lab {
                 ErrorMessage.of(
                         "lab-without-store",
                         "the lab that is up has %s, and no %s",
-                        facts.shape().describe(),
+                        facts.spec().describe(),
                         postgres ? "PostgreSQL" : "etcd"),
                 Suggestion.of(
-                        "muster lab down && %s", (postgres ? facts.shape().withPostgres() : LabSpec.USUAL).command()));
+                        "muster lab down && %s", (postgres ? facts.spec().withPostgres() : LabSpec.USUAL).command()));
     }
 
     /** Returns the description of this lab. */
@@ -165,7 +165,7 @@ public final class Lab {
      */
     public LabStatus status() {
         return new LabStatus(
-                facts.shape().describe(),
+                facts.spec().describe(),
                 facts.etcdVersion(),
                 facts.postgresVersion(),
                 facts.since(),
@@ -340,7 +340,7 @@ public final class Lab {
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
                         ErrorMessage.of("unknown-member", "the lab has no member %s", name),
-                        Suggestion.of("it has %s", Suggestion.list(facts.shape().names()))));
+                        Suggestion.of("it has %s", Suggestion.list(facts.spec().names()))));
     }
 
     private LabStatus.MemberState state(LabFacts.LabMember member) {

@@ -26,8 +26,8 @@ public record LabBootstrap(Process process) {
      *
      * @throws ClusterException if it has ended
      */
-    public FirstProcess first() {
-        return FirstProcess.of(pid().orElseThrow(() -> new ClusterException(ErrorMessage.of("lab-gone", "%s", GONE))));
+    public InitProcess first() {
+        return InitProcess.of(pid().orElseThrow(() -> new ClusterException(ErrorMessage.of("lab-gone", "%s", GONE))));
     }
 
     /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The description of a lab that is stored in its folder.
  *
  * @param first the first process; the lab is running as long as this process is
- * @param shape the specification of the lab
+ * @param spec the specification of the lab
  * @param members the etcd members, followed by the PostgreSQL servers, each ordered by name
  * @param clientPid the id of a process that keeps the client's network namespace open, in the machine's PID
  *     namespace
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 @FormatVersion(1)
 public record LabFacts(
-        FirstProcess first,
-        LabSpec shape,
+        InitProcess first,
+        @JsonProperty("shape") LabSpec spec,
         List<LabMember> members,
         long clientPid,
         @Nullable String dataOn,
@@ -67,7 +67,7 @@ public record LabFacts(
 
     LabFacts staying() {
         return new LabFacts(
-                first, shape, members, clientPid, dataOn, userNamespace, false, etcdVersion, postgresVersion, since);
+                first, spec, members, clientPid, dataOn, userNamespace, false, etcdVersion, postgresVersion, since);
     }
 
     /** Returns the lines that the launcher reads. */

@@ -9,9 +9,9 @@ final class LabHealth {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final LabFolder folder;
-    private final FirstProcess first;
+    private final InitProcess first;
 
-    LabHealth(LabFolder folder, FirstProcess first) {
+    LabHealth(LabFolder folder, InitProcess first) {
         this.folder = folder;
         this.first = first;
     }

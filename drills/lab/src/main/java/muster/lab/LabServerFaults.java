@@ -14,19 +14,19 @@ import muster.engine.history.Member;
 import muster.engine.history.UserException;
 
 /**
- * What a lever means on a PostgreSQL server. Every heal ends with {@code rejoin}: while a server was away another may have become the
+ * Builds the fault scripts for a PostgreSQL server. Every recovery ends with {@code rejoin}: while a server was away another may have become the
  * primary, and then it must come back as a standby.
  */
 final class LabServerFaults {
 
     private final LabFolder folder;
     private final PacketFilters filters;
-    private final Disks disks;
-    private final LabSpec shape;
+    private final MemberDisks disks;
+    private final LabSpec spec;
 
-    LabServerFaults(LabFolder folder, LabSpec shape, PacketFilters filters, Disks disks) {
+    LabServerFaults(LabFolder folder, LabSpec spec, PacketFilters filters, MemberDisks disks) {
         this.folder = folder;
-        this.shape = shape;
+        this.spec = spec;
         this.filters = filters;
         this.disks = disks;
     }
@@ -66,13 +66,13 @@ final class LabServerFaults {
 
     private FaultScripts clocks(ResolvedFault.ClockJump jump) {
         Member member = jump.member();
-        if (!shape.clocks()) {
+        if (!spec.clocks()) {
             throw new UserException(
                     ErrorMessage.of(
                             "no-own-clock",
                             "%s uses the machine's clock, because it was started without libfaketime",
                             member.name()),
-                    Suggestion.of("muster lab down && %s", shape.withClocks().command()));
+                    Suggestion.of("muster lab down && %s", spec.withClocks().command()));
         }
         String seconds = String.valueOf(jump.by().toSeconds());
         return new FaultScripts(
@@ -113,11 +113,11 @@ final class LabServerFaults {
         return command(verb, configure.member()).with(configure.lines());
     }
 
-    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String recover) {
         return new FaultScripts(
                 command(inject, member),
                 command(verifyInjected, member),
-                command(heal, member),
+                command(recover, member),
                 command("well", member));
     }
 

@@ -27,35 +27,35 @@ final class LabSettings {
      * @param password the password of the PostgreSQL role muster
      * @param templates the folder with the templates of data directories
      */
-    static String text(LabSpec shape, Map<String, Integer> ports, String password, Path templates) {
+    static String text(LabSpec spec, Map<String, Integer> ports, String password, Path templates) {
         LabSettings settings = new LabSettings();
         settings.put("subnet", LabAddresses.SUBNET);
-        settings.put("members", String.join(" ", shape.members()));
-        settings.put("servers", String.join(" ", shape.servers()));
-        shape.names().forEach(name -> settings.put("address_" + name, LabAddresses.of(name)));
+        settings.put("members", String.join(" ", spec.members()));
+        settings.put("servers", String.join(" ", spec.servers()));
+        spec.names().forEach(name -> settings.put("address_" + name, LabAddresses.of(name)));
         ports.forEach((name, port) -> settings.put("port_" + name, port.toString()));
-        DiskLimit disk = shape.disk();
+        DiskLimit disk = spec.disk();
         settings.put("disk_mib", String.valueOf(disk == null ? 0 : disk.mebibytes()));
-        if (shape.etcd() > 0) {
-            settings.etcd(shape);
+        if (spec.etcd() > 0) {
+            settings.etcd(spec);
         }
-        if (shape.postgres() > 0) {
+        if (spec.postgres() > 0) {
             settings.put("postgres_folder", PostgresFolder.require().path().toString());
             settings.put("templates", templates.toString());
             settings.put("password", password);
             settings.put("separate_user", Namespaces.ordinaryUser() ? "" : "yes");
-            settings.put("faketime", shape.clocks() ? FakeTime.require().toString() : "");
+            settings.put("faketime", spec.clocks() ? FakeTime.require().toString() : "");
         }
         return settings.text.toString();
     }
 
-    private void etcd(LabSpec shape) {
+    private void etcd(LabSpec spec) {
         put("etcd", Program.ETCD.require().toString());
         put(
                 "cluster",
                 String.join(
                         ",",
-                        shape.members().stream()
+                        spec.members().stream()
                                 .map(name -> name + "=" + LabAddresses.peer(name))
                                 .toList()));
         // The token is unique to each lab, because etcd derives the ids of the members and the cluster from it.
@@ -63,7 +63,7 @@ final class LabSettings {
                 "token",
                 "muster-"
                         + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
-        Timers timers = shape.profile().timers();
+        Timers timers = spec.profile().timers();
         put("heartbeat_millis", String.valueOf(timers.heartbeat().toMillis()));
         put("election_millis", String.valueOf(timers.election().toMillis()));
         put("quota_bytes", String.valueOf(QUOTA_BYTES));

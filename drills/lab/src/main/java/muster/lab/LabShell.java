@@ -14,11 +14,11 @@ import muster.engine.history.ClusterException;
  */
 final class LabShell implements Shell {
 
-    private final FirstProcess first;
+    private final InitProcess first;
     private final String node;
     private final long holderPid;
 
-    LabShell(FirstProcess first, String node, long holderPid) {
+    LabShell(InitProcess first, String node, long holderPid) {
         this.first = first;
         this.node = node;
         this.holderPid = holderPid;

@@ -39,7 +39,7 @@ public final class LabSite implements Site {
     private final LabFacts facts;
     private final boolean postgres;
     private final PacketFilters filters;
-    private final Disks disks;
+    private final MemberDisks disks;
 
     /**
      * @param lab a lab that is up
@@ -47,7 +47,7 @@ public final class LabSite implements Site {
      * @throws UserException if the lab has no such store, or an earlier version of Muster started it
      */
     public LabSite(Lab lab, String store) {
-        if (!lab.facts().shape().has(store)) {
+        if (!lab.facts().spec().has(store)) {
             throw lab.without(store);
         }
         if (!Files.exists(lab.folder().memberScript())) {
@@ -67,7 +67,7 @@ public final class LabSite implements Site {
                         member -> LabAddresses.of(member.name()),
                         true),
                 () -> shell(members().getFirst().node()));
-        this.disks = new Disks(folder, facts.shape());
+        this.disks = new MemberDisks(folder, facts.spec());
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class LabSite implements Site {
 
     @Override
     public @Nullable Timers timers() {
-        return postgres ? null : facts.shape().profile().timers();
+        return postgres ? null : facts.spec().profile().timers();
     }
 
     @Override
@@ -111,7 +111,7 @@ public final class LabSite implements Site {
 
     @Override
     public String instanceId() {
-        FirstProcess first = facts.first();
+        InitProcess first = facts.first();
         return "%s:%d:%d".formatted(first.bootId(), first.pid(), first.startTicks());
     }
 
@@ -162,7 +162,7 @@ public final class LabSite implements Site {
                 .orElseThrow(() -> new IllegalArgumentException("the lab has no node " + node));
         String script = folder.guardScript().toString();
         String guard = folder.member(member).resolve("guard").toString();
-        // What waits is an orphan of the lab: it ends with the lab's first process, and with nobody else.
+        // The timer is detached, so that it ends only with the lab's init process.
         return new GuardConfig(
                 ShellCommand.of("sh", script, guard), ShellCommand.script("""
                 script=$1 guard=$2 verb=$3 harm=$4
@@ -217,7 +217,7 @@ public final class LabSite implements Site {
         };
     }
 
-    /** Its nodes are namespaces of one kernel. */
+    /** The lab's nodes have no disks of their own. */
     static UserException noDisk(Member member) {
         return new UserException(
                 ErrorMessage.of(
@@ -228,7 +228,7 @@ public final class LabSite implements Site {
     }
 
     private LabServerFaults serverFaults() {
-        return new LabServerFaults(folder, facts.shape(), filters, disks);
+        return new LabServerFaults(folder, facts.spec(), filters, disks);
     }
 
     private ShellCommand replace(String verb, Member member) {
@@ -236,13 +236,13 @@ public final class LabSite implements Site {
     }
 
     /**
-     * The command that does one thing to a PostgreSQL server, for {@link #shell}: the verbs stand at the head of {@code server.sh}.
+     * Returns a command for a PostgreSQL server's {@link #shell}. The verbs are listed in {@code server.sh}.
      *
-     * @param words what follows the server's name
+     * @param arguments what follows the server's name
      */
-    public ShellCommand serverCommand(String verb, String server, String... words) {
+    public ShellCommand serverCommand(String verb, String server, String... arguments) {
         return ShellCommand.of("sh", folder.serverScript().toString(), verb, server)
-                .with(words);
+                .with(arguments);
     }
 
     private List<Member> others(Member member) {
@@ -270,7 +270,7 @@ public final class LabSite implements Site {
         return ShellCommand.of("sh", folder.memberScript().toString(), verb, member.name());
     }
 
-    /** Holds nothing. */
+    /** There is nothing to release. */
     @Override
     public void close() {}
 }

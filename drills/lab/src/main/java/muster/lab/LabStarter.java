@@ -38,22 +38,22 @@ final class LabStarter {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final LabFolder folder;
-    private final LabSpec shape;
+    private final LabSpec spec;
     private final Consumer<String> progress;
     private final Function<List<String>, Map<String, Integer>> relayPorts;
 
-    LabStarter(LabFolder folder, LabSpec shape, Consumer<String> progress) {
-        this(folder, shape, progress, RelayPorts::pick);
+    LabStarter(LabFolder folder, LabSpec spec, Consumer<String> progress) {
+        this(folder, spec, progress, RelayPorts::pick);
     }
 
     /** @param relayPorts chooses a port for each PostgreSQL server */
     LabStarter(
             LabFolder folder,
-            LabSpec shape,
+            LabSpec spec,
             Consumer<String> progress,
             Function<List<String>, Map<String, Integer>> relayPorts) {
         this.folder = folder;
-        this.shape = shape;
+        this.spec = spec;
         this.progress = progress;
         this.relayPorts = relayPorts;
     }
@@ -72,21 +72,21 @@ final class LabStarter {
     }
 
     private Lab raiseOnce(boolean ephemeral) throws InterruptedException {
-        Requirements.check(shape);
-        ServerVersions versions = ServerVersions.of(shape);
-        Map<String, Integer> ports = relayPorts.apply(shape.servers());
+        Requirements.check(spec);
+        ServerVersions versions = ServerVersions.of(spec);
+        Map<String, Integer> ports = relayPorts.apply(spec.servers());
         String password = HostTools.newPassword();
-        folder.make(shape.names());
-        folder.write(folder.settings(), LabSettings.text(shape, ports, password, folder.templates()));
+        folder.make(spec.names());
+        folder.write(folder.settings(), LabSettings.text(spec, ports, password, folder.templates()));
         if (!ports.isEmpty()) {
             folder.writeSecret(folder.passwords(), HostTools.passwordFile(ports.values(), password));
         }
-        progress.accept("making %d network namespaces".formatted(shape.names().size() + 2));
+        progress.accept("making %d network namespaces".formatted(spec.names().size() + 2));
         LabBootstrap bootstrap = new LabBootstrap(start());
         boolean done = false;
         try {
             BootstrapOutput bootstrapOutput = bootstrapOutput(bootstrap);
-            progress.accept("waiting for " + versions.awaited(shape));
+            progress.accept("waiting for " + versions.awaited(spec));
             LabFacts facts = facts(bootstrap, bootstrapOutput, ports, versions, ephemeral);
             awaitHealth(bootstrap, facts);
             allowHostTools(facts);
@@ -227,7 +227,7 @@ final class LabStarter {
 
     /** If a member has ended, the others would wait for it until the timeout. */
     private void requireRunning(LabBootstrap bootstrap) {
-        for (String name : shape.names()) {
+        for (String name : spec.names()) {
             if (ProcessTable.withArgument(folder.argument(name), bootstrap.pid().orElse(0L))
                     .isEmpty()) {
                 throw unhealthy(name + " ended while the lab came up", name);
@@ -246,11 +246,11 @@ final class LabStarter {
      * through replication.
      */
     private void allowHostTools(LabFacts facts) throws InterruptedException {
-        if (shape.servers().isEmpty()) {
+        if (spec.servers().isEmpty()) {
             return;
         }
         LabSite site = new LabSite(new Lab(folder, facts), LabSite.POSTGRES);
-        String primary = shape.servers().getFirst();
+        String primary = spec.servers().getFirst();
         Shell.Result set = site.shell(primary).run(site.serverCommand("set-password", primary), PASSWORD_LIMIT);
         if (!set.ok()) {
             throw new ClusterException(
@@ -278,15 +278,15 @@ final class LabStarter {
             Map<String, Integer> ports,
             ServerVersions versions,
             boolean ephemeral) {
-        FirstProcess first = bootstrap.first();
+        InitProcess first = bootstrap.first();
         Map<Long, Long> outer = ProcessTable.childrenByInnerPid(first.pid());
         List<LabFacts.LabMember> members = new ArrayList<>();
-        for (String name : shape.names()) {
+        for (String name : spec.names()) {
             members.add(new LabFacts.LabMember(name, outer(bootstrapOutput.holders(), outer, name), ports.get(name)));
         }
         return new LabFacts(
                 first,
-                shape,
+                spec,
                 members,
                 outer(bootstrapOutput.holders(), outer, "client"),
                 bootstrapOutput.dataOn(),

@@ -51,16 +51,16 @@ public final class Requirements {
      * @throws UserException if a program is missing; names the first missing program and the packages of all
      *     missing ones
      */
-    static void check(LabSpec shape) {
+    static void check(LabSpec spec) {
         for (Program program : Program.OF_SERVERS) {
-            if (program != Program.ETCD || shape.etcd() > 0) {
+            if (program != Program.ETCD || spec.etcd() > 0) {
                 var _ = program.require();
             }
         }
-        if (shape.postgres() > 0) {
+        if (spec.postgres() > 0) {
             var _ = PostgresFolder.require();
         }
-        if (shape.clocks()) {
+        if (spec.clocks()) {
             var _ = FakeTime.require();
         }
     }

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 record ServerVersions(@Nullable String etcd, @Nullable String postgres) {
 
     /** Reads the versions of the programs that a lab with a given specification uses. */
-    static ServerVersions of(LabSpec shape) throws InterruptedException {
+    static ServerVersions of(LabSpec spec) throws InterruptedException {
         return new ServerVersions(
-                shape.etcd() > 0 ? EtcdVersion.of(Program.ETCD.require()) : null,
-                shape.postgres() > 0 ? PostgresFolder.require().version() : null);
+                spec.etcd() > 0 ? EtcdVersion.of(Program.ETCD.require()) : null,
+                spec.postgres() > 0 ? PostgresFolder.require().version() : null);
     }
 
     /** Describes what the start of the lab is waiting for. */
-    String awaited(LabSpec shape) {
+    String awaited(LabSpec spec) {
         List<String> parts = new ArrayList<>();
         if (etcd != null) {
-            parts.add("%d members of etcd %s to elect a leader".formatted(shape.etcd(), etcd));
+            parts.add("%d members of etcd %s to elect a leader".formatted(spec.etcd(), etcd));
         }
         if (postgres != null) {
-            parts.add("%d servers of PostgreSQL %s to stream".formatted(shape.postgres(), postgres));
+            parts.add("%d servers of PostgreSQL %s to stream".formatted(spec.postgres(), postgres));
         }
         return String.join(", and ", parts);
     }

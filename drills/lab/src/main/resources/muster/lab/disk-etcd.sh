@@ -22,18 +22,18 @@ need_space() {
 }
 
 # Nothing to do: an etcd member needs no disk space to accept a request.
-let_in() {
+admit_clients() {
     :
 }
 
-last_words() {
+last_log_line() {
     grep -o '[a-z]* [^ "]*: no space left on device' | tail -n 1 | sed 's#^.*/##'
 }
 
-bring_back() {
+restart_member() {
     sh "$lab/etcd.sh" start "$name"
 }
 
-is_well() {
+is_healthy() {
     sh "$lab/etcd.sh" answers "$name"
 }

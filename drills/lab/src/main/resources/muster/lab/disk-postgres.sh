@@ -34,19 +34,19 @@ need_space() {
 
 # After its first crash, the server may complete a recovery for which the last segment had just enough space. A new connection must then write
 # the catalog cache (pg_internal.init), for which no space is left. This frees 1 MiB for it: otherwise no client could connect and write more WAL.
-let_in() {
+admit_clients() {
     truncate -s -1048576 "$filler"
     sql 'SELECT 1' >/dev/null || :
 }
 
-last_words() {
+last_log_line() {
     grep -i 'PANIC: .*: no space left on device' | tail -n 1 | sed 's/^.*\(PANIC\):  */\1: /' | cut -c 1-300
 }
 
-bring_back() {
+restart_member() {
     sh "$lab/server.sh" rejoin "$name"
 }
 
-is_well() {
+is_healthy() {
     sh "$lab/server.sh" well "$name"
 }

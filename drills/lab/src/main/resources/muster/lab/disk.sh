@@ -66,7 +66,7 @@ case $verb in
                 echo "$name: $(stat -c %s "$filler") bytes taken, none left; it died"
                 exit 0
             fi
-            let_in
+            admit_clients
         done
         echo "$name: has no space left and still runs: ${answer:-no answer}" >&2
         exit 1
@@ -77,7 +77,7 @@ case $verb in
             exit 1
         fi
         gone=$(is_down) || { echo "$gone" && exit 1; }
-        words=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | last_words)
+        words=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | last_log_line)
         if [ -z "$words" ]; then
             echo "$name: no process, but its log does not say that space ran out"
             exit 1
@@ -91,14 +91,14 @@ case $verb in
     free)
         # If the files cannot be deleted, has-space reports it.
         rm -f "$filler" "$mark" || :
-        bring_back
+        restart_member
         ;;
     has-space)
         if [ -e "$filler" ]; then
             echo "$name: $(stat -c %s "$filler") bytes are still taken"
             exit 1
         fi
-        state=$(is_well) || { echo "$state" && exit 1; }
+        state=$(is_healthy) || { echo "$state" && exit 1; }
         echo "$state, its disk has space"
         ;;
     *)

@@ -100,7 +100,7 @@ runs() {
     [ -n "$(printf '%s\n' "--data-dir=$data" | grep -lzFx -f - /proc/[0-9]*/cmdline 2>/dev/null)" ]
 }
 
-kill_it() {
+kill_member() {
     ! runs || sh "$lab/etcd.sh" kill "$name" >/dev/null
     while runs; do sleep 0.02; done
 }
@@ -126,7 +126,7 @@ require_lost() {
 
 remove() {
     until look && [ "$entry_id" != "$(lost_id)" ]; do
-        kill_it
+        kill_member
         demand cluster/member/remove "{\"ID\":\"$(lost_id)\"}" || again "it cannot be removed"
     done
     echo "$name: $(hex "$(lost_id)") is no member any more; $(arithmetic)"
@@ -230,7 +230,7 @@ case $verb in
         echo "$id" >"$lost/id"
         # From now on the member must never bootstrap a new cluster. etcd ignores this setting if the member has data.
         echo existing >"$lab/$name/state"
-        kill_it
+        kill_member
         mv "$data" "$lost/data"
         echo "$name: SIGKILL sent, the data of $(hex "$id") is gone"
         ;;

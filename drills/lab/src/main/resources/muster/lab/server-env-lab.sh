@@ -54,7 +54,7 @@ mark_free() { :; }
 claim() { :; }
 release() { :; }
 end_open() { return 1; }
-hear_out_others() { :; }
+await_other_servers() { :; }
 
 # launch: starts the postmaster and sets pid. The environment is empty, because PostgreSQL reads PG variables. Settings that must differ between
 # servers are given as arguments, because pg_rewind copies every file in the data directory.

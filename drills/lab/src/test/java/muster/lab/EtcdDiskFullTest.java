@@ -125,7 +125,7 @@ final class EtcdDiskFullTest {
 
     @Test
     void memberWithoutSeparateDisk_isRefusedWithTheLabCommand() {
-        assertThatThrownBy(() -> new Disks(lab.folder(), LabSpec.USUAL).fill(one))
+        assertThatThrownBy(() -> new MemberDisks(lab.folder(), LabSpec.USUAL).fill(one))
                 .isInstanceOf(UserException.class)
                 .hasMessage("m1 has no file system of its own that could be filled: its data is in the lab's directory")
                 .extracting(e -> ((UserException) e).remedy())

@@ -46,7 +46,7 @@ final class LabEndTest {
     @Test
     void killedFirstProcess_endsAllProcessesAndFreesPorts() throws Exception {
         Lab lab = up(LabSpec.USUAL.withPostgres());
-        FirstProcess first = lab.facts().first();
+        InitProcess first = lab.facts().first();
         List<Long> processes = descendants(first.pid());
         assertThat(processes).hasSizeGreaterThan(10);
         ProcessHandle.of(first.pid()).ifPresent(ProcessHandle::destroyForcibly);
@@ -67,7 +67,7 @@ final class LabEndTest {
 
     @Test
     void newLab_replacesTheRemainsOfAKilledOne() throws Exception {
-        FirstProcess old = up(LabSpec.USUAL).facts().first();
+        InitProcess old = up(LabSpec.USUAL).facts().first();
         old.end();
         Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, false, text -> {});
         assertThat(raised.already()).isFalse();

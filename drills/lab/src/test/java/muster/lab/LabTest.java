@@ -92,7 +92,7 @@ final class LabTest {
 
     @Test
     void up_withTheSameSpecKeepsTheLab() throws InterruptedException {
-        FirstProcess before = lab().facts().first();
+        InitProcess before = lab().facts().first();
         Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
         assertThat(raised.already()).isTrue();
         assertThat(raised.lab().facts().first()).isEqualTo(before);

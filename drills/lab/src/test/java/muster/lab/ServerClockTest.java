@@ -82,7 +82,7 @@ final class ServerClockTest {
                                                 5432,
                                                 Member::name),
                                         () -> site.shell(one.node())),
-                                new Disks(lab.folder(), LabSpec.PAIR))
+                                new MemberDisks(lab.folder(), LabSpec.PAIR))
                         .scripts(new ResolvedFault.ClockJump(one, Duration.ofMinutes(5)), List.of(two)))
                 .isInstanceOf(UserException.class)
                 .hasFieldOrPropertyWithValue("code", "no-own-clock")

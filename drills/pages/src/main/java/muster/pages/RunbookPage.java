@@ -3,8 +3,8 @@ package muster.pages;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.pages.markup.Template;
-import muster.pages.runbook.Recording;
 import muster.pages.runbook.RunbookGuide;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import muster.pages.view.RunbookFacts;
 
@@ -24,7 +24,7 @@ final class RunbookPage {
                 new Page(
                         kind.title(report.drill()),
                         false,
-                        new RunbookGuide(report.drill(), kind, Recording.NONE),
+                        new RunbookGuide(report.drill(), kind, RunbookRecording.NONE),
                         report.findings(),
                         new RunbookFacts(report)),
                 MarkdownPage.HELPERS);

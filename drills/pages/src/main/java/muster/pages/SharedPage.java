@@ -55,7 +55,7 @@ public final class SharedPage {
                         whole.sentence(),
                         whole.outcome(),
                         whole.facts(),
-                        whole.unhealed(),
+                        whole.unrecovered(),
                         whole.doubts(),
                         whole.expectations(),
                         whole.stretches(),

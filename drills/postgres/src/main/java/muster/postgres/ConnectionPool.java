@@ -57,11 +57,11 @@ final class ConnectionPool implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted
      */
     @Nullable
-    PooledConnection take(Duration patience) throws SQLException, InterruptedException {
+    PooledConnection take(Duration waitLimit) throws SQLException, InterruptedException {
         long now = generation.getAsLong();
         lock.lock();
         try {
-            long left = patience.toNanos();
+            long left = waitLimit.toNanos();
             while (!closed) {
                 PooledConnection connection = idle.pollFirst();
                 if (connection != null && connection.generation() == now) {

@@ -34,7 +34,7 @@ final class PostgresClient implements Client {
     static final int MOST_READS = 4;
 
     /** How long a call waits for a primary and for a free connection. After that, it is refused without being sent. */
-    static final Duration PATIENCE = Duration.ofSeconds(1);
+    static final Duration WAIT_LIMIT = Duration.ofSeconds(1);
 
     /** How long the client waits for an answer. This is longer than any time window of a drill, so that late answers are recorded. */
     static final Duration SILENCE = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ final class PostgresClient implements Client {
     private final PostgresConnections connections;
     private final PrimaryResolver primaries;
     private final Map<Member, Route> routes = new ConcurrentHashMap<>();
-    private final Map<Long, CompletableFuture<Outcome>> underWay = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Outcome>> inFlight = new ConcurrentHashMap<>();
     private final AtomicLong sent = new AtomicLong();
     private volatile boolean closed;
 
@@ -74,7 +74,7 @@ final class PostgresClient implements Client {
         }
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long turn = sent.getAndIncrement();
-        underWay.put(turn, outcome);
+        inFlight.put(turn, outcome);
         if (closed) {
             outcome.complete(new Outcome.Unknown("its client was closed"));
         }
@@ -87,14 +87,14 @@ final class PostgresClient implements Client {
             } catch (RuntimeException | Error e) {
                 outcome.completeExceptionally(e);
             } finally {
-                underWay.remove(turn);
+                inFlight.remove(turn);
             }
         });
         return outcome;
     }
 
     private Outcome perform(Call call) throws InterruptedException {
-        @Nullable Member server = call.kind().local() ? home : primaries.choose(home, PATIENCE);
+        @Nullable Member server = call.kind().local() ? home : primaries.choose(home, WAIT_LIMIT);
         if (server == null) {
             return new Outcome.Refused("not sent: no primary: " + primaries.why());
         }
@@ -105,7 +105,7 @@ final class PostgresClient implements Client {
         ConnectionPool pool = route.lines(call.kind());
         PooledConnection connection;
         try {
-            connection = pool.take(PATIENCE);
+            connection = pool.take(WAIT_LIMIT);
         } catch (SQLException e) {
             return PostgresOutcomes.connecting(e);
         }
@@ -149,7 +149,7 @@ final class PostgresClient implements Client {
     @Override
     public void close() {
         closed = true;
-        for (CompletableFuture<Outcome> outcome : underWay.values()) {
+        for (CompletableFuture<Outcome> outcome : inFlight.values()) {
             outcome.complete(new Outcome.Unknown("its client was closed"));
         }
         routes.values().forEach(Route::close);

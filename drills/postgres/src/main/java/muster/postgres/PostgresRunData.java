@@ -149,9 +149,9 @@ final class PostgresRunData {
         return new Store.Removal(rows, left);
     }
 
-    private static long number(Connection connection, String question) throws SQLException {
+    private static long number(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(question)) {
+                ResultSet row = statement.executeQuery(sql)) {
             row.next();
             return row.getLong(1);
         }

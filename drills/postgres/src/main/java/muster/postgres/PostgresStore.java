@@ -80,7 +80,7 @@ public final class PostgresStore implements Store {
         lines.addAll(PrimaryResolver.instrument());
         lines.addAll(PostgresConnections.instrument());
         lines.add("no primary, no connection, or all busy for %d s: the call is not sent and is counted as refused"
-                .formatted(PostgresClient.PATIENCE.toSeconds()));
+                .formatted(PostgresClient.WAIT_LIMIT.toSeconds()));
         lines.add("call: the connection is given up after %d s of silence; the workload stops waiting earlier"
                 .formatted(PostgresClient.SILENCE.toSeconds()));
         lines.add("view: IDENTIFY_SYSTEM and one statement on a kept connection to a WAL sender of each server; asked"

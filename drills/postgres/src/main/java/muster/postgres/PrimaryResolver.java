@@ -31,8 +31,8 @@ final class PrimaryResolver implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     /** The role that a server last reported. */
-    private enum Part {
-        UNHEARD,
+    private enum ServerRole {
+        UNKNOWN,
         PRIMARY,
         STANDBY,
         AWAY
@@ -40,7 +40,7 @@ final class PrimaryResolver implements AutoCloseable {
 
     /** The last known state of one server; guarded by the monitor of {@code servers}. */
     private static final class Known {
-        private Part part = Part.UNHEARD;
+        private ServerRole part = ServerRole.UNKNOWN;
         private String why = "no answer yet";
         private long generation;
         private long askedNanos;
@@ -50,14 +50,14 @@ final class PrimaryResolver implements AutoCloseable {
 
     private final PostgresConnections connections;
     private final Map<Member, Known> servers = new LinkedHashMap<>();
-    private final List<Thread> scouts = new ArrayList<>();
+    private final List<Thread> pollers = new ArrayList<>();
 
     /** Starts to query every server, each in its own thread. */
     PrimaryResolver(List<Member> members, PostgresConnections connections) {
         this.connections = connections;
         members.forEach(member -> servers.put(member, new Known()));
         for (Member member : members) {
-            scouts.add(Thread.ofVirtual().name("scout-" + member.name()).start(() -> watch(member)));
+            pollers.add(Thread.ofVirtual().name("scout-" + member.name()).start(() -> watch(member)));
         }
     }
 
@@ -70,8 +70,8 @@ final class PrimaryResolver implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted
      */
     @Nullable
-    Member choose(Member home, Duration patience) throws InterruptedException {
-        long until = System.nanoTime() + patience.toNanos();
+    Member choose(Member home, Duration waitLimit) throws InterruptedException {
+        long until = System.nanoTime() + waitLimit.toNanos();
         synchronized (servers) {
             while (true) {
                 Member found = primary(home, false);
@@ -82,8 +82,8 @@ final class PrimaryResolver implements AutoCloseable {
                     return found;
                 }
                 long leftMillis = (until - System.nanoTime()) / 1_000_000;
-                boolean unheard = servers.values().stream().anyMatch(known -> known.part == Part.UNHEARD);
-                if (!unheard || leftMillis <= 0) {
+                boolean unknown = servers.values().stream().anyMatch(known -> known.part == ServerRole.UNKNOWN);
+                if (!unknown || leftMillis <= 0) {
                     return null;
                 }
                 servers.wait(leftMillis);
@@ -93,11 +93,11 @@ final class PrimaryResolver implements AutoCloseable {
 
     private @Nullable Member primary(Member home, boolean evenSilent) {
         Known own = known(home);
-        if (own.part == Part.PRIMARY && (evenSilent || !silent(own))) {
+        if (own.part == ServerRole.PRIMARY && (evenSilent || !silent(own))) {
             return home;
         }
         for (Map.Entry<Member, Known> other : servers.entrySet()) {
-            if (other.getValue().part == Part.PRIMARY && (evenSilent || !silent(other.getValue()))) {
+            if (other.getValue().part == ServerRole.PRIMARY && (evenSilent || !silent(other.getValue()))) {
                 return other.getKey();
             }
         }
@@ -130,7 +130,7 @@ final class PrimaryResolver implements AutoCloseable {
 
     @Override
     public void close() {
-        scouts.forEach(Thread::interrupt);
+        pollers.forEach(Thread::interrupt);
     }
 
     private void watch(Member server) {
@@ -142,7 +142,7 @@ final class PrimaryResolver implements AutoCloseable {
                     if (connection == null) {
                         connection = connections.open(server.client(), PostgresConnections.Purpose.SCOUT, LIMIT);
                     }
-                    heard(server, inRecovery(connection) ? Part.STANDBY : Part.PRIMARY);
+                    recordRole(server, inRecovery(connection) ? ServerRole.STANDBY : ServerRole.PRIMARY);
                 } catch (SQLException e) {
                     if (connection != null) {
                         PostgresConnections.abandon(connection);
@@ -177,11 +177,11 @@ final class PrimaryResolver implements AutoCloseable {
         }
     }
 
-    private void heard(Member server, Part part) {
+    private void recordRole(Member server, ServerRole part) {
         synchronized (servers) {
             Known known = known(server);
             known.part = part;
-            known.why = part == Part.PRIMARY ? "a primary" : "a standby";
+            known.why = part == ServerRole.PRIMARY ? "a primary" : "a standby";
             known.asking = false;
             known.silent = false;
             servers.notifyAll();
@@ -198,8 +198,8 @@ final class PrimaryResolver implements AutoCloseable {
             known.asking = false;
             known.silent = PostgresOutcomes.silent(error);
             known.why = PostgresOutcomes.describe(error);
-            if (!known.silent || known.part == Part.UNHEARD) {
-                known.part = Part.AWAY;
+            if (!known.silent || known.part == ServerRole.UNKNOWN) {
+                known.part = ServerRole.AWAY;
                 known.generation++;
             }
             servers.notifyAll();

@@ -184,7 +184,7 @@ final class ServerStatusQuery implements AutoCloseable {
             return new StatusSample.TimedOut("no answer within %d ms".formatted(deadline.toMillis()));
         }
         String why = PostgresOutcomes.describe(error);
-        return PostgresOutcomes.nobodyListens(error)
+        return PostgresOutcomes.connectionRefused(error)
                 ? new StatusSample.ConnectionRefused(why)
                 : new StatusSample.InvalidResponse(why);
     }

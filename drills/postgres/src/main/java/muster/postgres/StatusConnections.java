@@ -27,7 +27,7 @@ final class StatusConnections implements AutoCloseable {
     }
 
     /** A query to one server. */
-    interface Question<T> {
+    interface Query<T> {
         T ask(Connection connection) throws SQLException;
     }
 
@@ -48,10 +48,10 @@ final class StatusConnections implements AutoCloseable {
      *
      * @param member the server
      * @param deadline the limit for the previous query to finish, and for each answer
-     * @param question the query
+     * @param query the query
      * @throws SQLException if the server does not answer
      */
-    <T> T ask(Member member, Duration deadline, Question<T> question) throws SQLException, InterruptedException {
+    <T> T ask(Member member, Duration deadline, Query<T> query) throws SQLException, InterruptedException {
         Kept kept = servers.computeIfAbsent(member, key -> new Kept());
         if (!kept.turn.tryLock(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new SQLException("no answer to the question before", "08006", new SocketTimeoutException());
@@ -59,20 +59,20 @@ final class StatusConnections implements AutoCloseable {
         try {
             boolean fresh = kept.connection == null;
             try {
-                return once(kept, member, deadline, question);
+                return once(kept, member, deadline, query);
             } catch (SQLException e) {
                 boolean again = WRONG_STATE.equals(e.getSQLState()) || (!fresh && !PostgresOutcomes.silent(e));
                 if (!again) {
                     throw e;
                 }
-                return once(kept, member, deadline, question);
+                return once(kept, member, deadline, query);
             }
         } finally {
             kept.turn.unlock();
         }
     }
 
-    private <T> T once(Kept kept, Member member, Duration deadline, Question<T> question) throws SQLException {
+    private <T> T once(Kept kept, Member member, Duration deadline, Query<T> query) throws SQLException {
         Connection connection = kept.connection;
         if (connection == null) {
             connection = opener.open(member.client(), deadline);
@@ -81,7 +81,7 @@ final class StatusConnections implements AutoCloseable {
         boolean answered = false;
         try {
             PostgresConnections.setSilence(connection, deadline);
-            T answer = question.ask(connection);
+            T answer = query.ask(connection);
             answered = true;
             return answer;
         } finally {

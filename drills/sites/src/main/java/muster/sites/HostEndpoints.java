@@ -68,13 +68,13 @@ public final class HostEndpoints {
             throws InterruptedException {
         List<Member> members = new ArrayList<>();
         for (PlainHosts.Server server : servers) {
-            URI way = mayTunnel.test(server) ? way(server) : URI.create(server.url());
-            members.add(new Member(server.node(), server.node(), way));
+            URI route = mayTunnel.test(server) ? route(server) : URI.create(server.url());
+            members.add(new Member(server.node(), server.node(), route));
         }
         return members;
     }
 
-    private URI way(PlainHosts.Server server) throws InterruptedException {
+    private URI route(PlainHosts.Server server) throws InterruptedException {
         URI direct = URI.create(server.url());
         String inner = server.inner();
         NodeAccess open = access;

@@ -18,7 +18,7 @@ import muster.engine.history.UserException;
 import muster.engine.run.StatusProbe;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.NodeAccess;
-import muster.kubernetes.pods.PodFitness;
+import muster.kubernetes.pods.PodReadiness;
 import muster.kubernetes.postgres.CloudNativePgSwitchover;
 import muster.kubernetes.postgres.LoginSecret;
 import muster.kubernetes.postgres.ManagedCluster;
@@ -81,10 +81,10 @@ final class ManagedPostgres {
         List<Member> members = members(servers);
         return PodCluster.withSite(store(kept, servers, access), store -> {
             // Query several times first. The server behind a service is known only after the primary has answered.
-            Duration question = PodCluster.median(store, members);
+            Duration queryLimit = PodCluster.median(store, members);
             LeadershipView view = StatusProbe.around(store, members, System.nanoTime(), DEADLINE);
-            PodFitness.require(view, name());
-            return site(ours, policy, question);
+            PodReadiness.require(view, name());
+            return site(ours, policy, queryLimit);
         });
     }
 
@@ -215,12 +215,12 @@ final class ManagedPostgres {
         return servers.stream().map(ManagedServer::member).toList();
     }
 
-    private ManagedSite site(ManagedSite.ManagedInstance kept, FaultPolicy policy, Duration question) {
+    private ManagedSite site(ManagedSite.ManagedInstance kept, FaultPolicy policy, Duration queryLimit) {
         return new ManagedSite(
                 cluster.with(kept.servers().stream().map(server -> server.pod().node())),
                 kept,
                 nodeAccess,
                 policy,
-                question);
+                queryLimit);
     }
 }

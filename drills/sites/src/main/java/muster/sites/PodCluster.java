@@ -13,7 +13,7 @@ import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
 import muster.engine.run.StatusProbe;
 import muster.kubernetes.NodeAccess;
-import muster.kubernetes.pods.PodFitness;
+import muster.kubernetes.pods.PodReadiness;
 import muster.kubernetes.pods.PodSearch;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.pods.ServerPod;
@@ -65,14 +65,14 @@ public final class PodCluster {
             return new ManagedPostgres(cluster, nodeAccess, search.api(), environment).fit(kept.get(), drill, policy);
         }
         PostgresAccess access = enter(set);
-        PodExec entrance = new PodExec(nodeAccess);
+        PodExec podExec = new PodExec(nodeAccess);
         for (PodServer server : servers) {
-            PodFitness.requireRoom(server.pod().name(), entrance.survey(server.pod()));
+            PodReadiness.requireRoom(server.pod().name(), podExec.survey(server.pod()));
         }
         List<Member> members = members();
         return withSite(new PostgresStore(members, access), store -> {
             LeadershipView view = StatusProbe.around(store, members, System.nanoTime(), DEADLINE);
-            PodFitness.require(view, cluster.identity().name());
+            PodReadiness.require(view, cluster.identity().name());
             return site(policy, median(store, members));
         });
     }
@@ -137,13 +137,13 @@ public final class PodCluster {
         return site(FaultPolicy.inspecting(), Duration.ZERO).members();
     }
 
-    private PodSite site(FaultPolicy policy, Duration question) {
+    private PodSite site(FaultPolicy policy, Duration queryLimit) {
         return new PodSite(
                 cluster.with(servers.stream().map(server -> server.pod().node())),
                 servers,
                 nodeAccess,
                 policy,
-                question);
+                queryLimit);
     }
 
     /** Returns the median duration of a status query, over all servers. */

@@ -181,7 +181,7 @@ public final class SiteCluster implements RegisteredSite {
                 null,
                 nodeAccess(),
                 FaultPolicy.inspecting(),
-                ManualStep.nobody(),
+                ManualStep.unattended(),
                 context.state().recoveries());
     }
 
@@ -313,7 +313,7 @@ public final class SiteCluster implements RegisteredSite {
                         "datastore-unknown",
                         "%s: cannot read from any server: %s",
                         cluster.name(),
-                        snapshot.apiWords()));
+                        snapshot.apiDescription()));
             case SQLITE, EXTERNAL_POSTGRES, EXTERNAL_MYSQL, EXTERNAL_ETCD, EXTERNAL, NOT_ETCD ->
                 throw new UserException(
                         ErrorMessage.of(

@@ -3,7 +3,7 @@ package muster.catalog.shape;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import muster.catalog.yaml.Quoted;
+import muster.catalog.yaml.QuotedText;
 import muster.catalog.yaml.YamlNode;
 import muster.catalog.yaml.YamlProblems;
 
@@ -104,11 +104,13 @@ public record Choice<T>(
             problems.add(node.place(), reason);
             return;
         }
-        Optional<String> near = Nearest.to(text, names());
+        Optional<String> near = SpellingSuggestion.to(text, names());
         if (near.isEmpty() && otherwise.isPresent()) {
             problems.add(node.place(), "%s must be %s; found %s".formatted(subject, expected(), node.describe()));
             return;
         }
-        problems.add(node.place(), "unknown %s %s; %s".formatted(noun, Quoted.of(text), Nearest.hint(near, names())));
+        problems.add(
+                node.place(),
+                "unknown %s %s; %s".formatted(noun, QuotedText.of(text), SpellingSuggestion.hint(near, names())));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import muster.catalog.yaml.Quoted;
+import muster.catalog.yaml.QuotedText;
 import muster.catalog.yaml.YamlNode;
 import muster.catalog.yaml.YamlProblems;
 
@@ -64,11 +64,12 @@ public record Fields<T>(List<Field<?>> fields, Function<FieldValues, Optional<T>
             List<String> free = describe().stream()
                     .filter(word -> mapping.value(word).isEmpty())
                     .toList();
-            Optional<String> near = Nearest.to(entry.word(), free);
+            Optional<String> near = SpellingSuggestion.to(entry.word(), free);
             near.ifPresent(meant::add);
             problems.add(
                     entry.place(),
-                    "unknown word %s; %s".formatted(Quoted.of(entry.word()), Nearest.hint(near, describe())));
+                    "unknown word %s; %s"
+                            .formatted(QuotedText.of(entry.word()), SpellingSuggestion.hint(near, describe())));
         }
         return meant;
     }
@@ -83,7 +84,8 @@ public record Fields<T>(List<Field<?>> fields, Function<FieldValues, Optional<T>
             problems.add(
                     mapping.place(),
                     "the word %s is missing; it takes %s"
-                            .formatted(Quoted.of(field.word()), field.shape().expected()));
+                            .formatted(
+                                    QuotedText.of(field.word()), field.shape().expected()));
         }
         return field.ifAbsent();
     }

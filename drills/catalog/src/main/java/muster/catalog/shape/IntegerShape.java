@@ -23,7 +23,7 @@ public record IntegerShape(int least, int most) implements ValueShape<Integer> {
     @Override
     public Optional<Integer> read(YamlNode node, String subject, YamlProblems problems) {
         if (!(node instanceof YamlNode.Scalar scalar)
-                || scalar.kind() != YamlNode.Kind.WHOLE
+                || scalar.kind() != YamlNode.Kind.INTEGER
                 || !DIGITS.matcher(scalar.text()).matches()) {
             return ValueShape.mismatch(node, subject, expected(), problems);
         }

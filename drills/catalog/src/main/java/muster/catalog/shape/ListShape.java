@@ -12,7 +12,7 @@ import muster.catalog.yaml.YamlProblems;
  * @param noun the name of an element: "step"
  * @param row the shape of an element
  */
-public record ListShape<T>(String noun, ValueShape<T> row) implements ValueShape<List<Placed<T>>> {
+public record ListShape<T>(String noun, ValueShape<T> row) implements ValueShape<List<LocatedValue<T>>> {
 
     @Override
     public String expected() {
@@ -20,15 +20,16 @@ public record ListShape<T>(String noun, ValueShape<T> row) implements ValueShape
     }
 
     @Override
-    public Optional<List<Placed<T>>> read(YamlNode node, String subject, YamlProblems problems) {
+    public Optional<List<LocatedValue<T>>> read(YamlNode node, String subject, YamlProblems problems) {
         if (!(node instanceof YamlNode.Rows found) || found.rows().isEmpty()) {
             return node instanceof YamlNode.Rows
                     ? ValueShape.mismatch(node, subject, expected() + ", each after a dash", problems)
                     : ValueShape.mismatch(node, subject, expected(), problems);
         }
-        List<Placed<T>> values = new ArrayList<>();
+        List<LocatedValue<T>> values = new ArrayList<>();
         for (YamlNode each : found.rows()) {
-            row.read(each, "a " + noun, problems).ifPresent(value -> values.add(new Placed<>(each.place(), value)));
+            row.read(each, "a " + noun, problems)
+                    .ifPresent(value -> values.add(new LocatedValue<>(each.place(), value)));
         }
         return values.size() == found.rows().size() ? Optional.of(List.copyOf(values)) : Optional.empty();
     }

@@ -6,7 +6,15 @@ import muster.catalog.yaml.YamlProblems;
 
 /** Describes the permitted content at one place of a file, and converts it to a value. */
 public sealed interface ValueShape<T>
-        permits ProseShape, FormattedShape, IntegerShape, ListShape, Fields, Choice, Named, Either, Converted {
+        permits ProseShape,
+                FormattedShape,
+                IntegerShape,
+                ListShape,
+                Fields,
+                Choice,
+                NamedShape,
+                TextOrStructureShape,
+                ConvertedShape {
 
     /** Returns a description for messages: "a whole number from 1 to 64". */
     String expected();

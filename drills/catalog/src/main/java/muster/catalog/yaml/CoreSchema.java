@@ -9,7 +9,7 @@ final class CoreSchema {
 
     private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
 
-    private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]+|0o[0-7]+|0x[0-9a-fA-F]+");
+    private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+|0o[0-7]+|0x[0-9a-fA-F]+");
 
     private static final Pattern FRACTION = Pattern.compile(
             "[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?|[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
@@ -23,8 +23,8 @@ final class CoreSchema {
         if (TRUTH.matcher(plain).matches()) {
             return YamlNode.Kind.TRUTH;
         }
-        if (WHOLE.matcher(plain).matches()) {
-            return YamlNode.Kind.WHOLE;
+        if (INTEGER.matcher(plain).matches()) {
+            return YamlNode.Kind.INTEGER;
         }
         return FRACTION.matcher(plain).matches() ? YamlNode.Kind.FRACTION : YamlNode.Kind.TEXT;
     }

@@ -17,7 +17,7 @@ public sealed interface YamlNode {
         /** A text: quoted, in a block, or a plain scalar of no other type. */
         TEXT,
         /** An integer. */
-        WHOLE,
+        INTEGER,
         /** A floating-point number, including infinity and NaN. */
         FRACTION,
         /** A boolean. */
@@ -35,9 +35,9 @@ public sealed interface YamlNode {
         @Override
         public String describe() {
             return switch (kind) {
-                case TEXT -> "the text " + Quoted.of(text);
-                case WHOLE, FRACTION -> "the number " + Quoted.of(text);
-                case TRUTH -> "the boolean " + Quoted.of(text);
+                case TEXT -> "the text " + QuotedText.of(text);
+                case INTEGER, FRACTION -> "the number " + QuotedText.of(text);
+                case TRUTH -> "the boolean " + QuotedText.of(text);
                 case NOTHING -> "nothing";
             };
         }

@@ -58,7 +58,7 @@ public final class YamlTree {
                     .or(e::getContextMark)
                     .map(YamlTree::place)
                     .orElse(YamlPosition.START);
-            problems.add(position, "this is not YAML: " + Quoted.line(e.getProblem(), MESSAGE_LIMIT));
+            problems.add(position, "this is not YAML: " + QuotedText.line(e.getProblem(), MESSAGE_LIMIT));
         } catch (ReaderException e) {
             problems.add(
                     YamlPosition.after(text, e.getPosition()),
@@ -120,7 +120,7 @@ public final class YamlTree {
             default -> Optional.empty();
         };
         tag.ifPresent(found ->
-                problems.add(position, "tags (%s) are not part of a drill: remove it".formatted(Quoted.of(found))));
+                problems.add(position, "tags (%s) are not part of a drill: remove it".formatted(QuotedText.of(found))));
     }
 
     private static YamlNode scalar(ScalarEvent event, YamlPosition position) {
@@ -146,7 +146,7 @@ public final class YamlTree {
                 if (first != null) {
                     problems.add(
                             key.place(),
-                            "duplicate word %s; the first is at %s".formatted(Quoted.of(word), first.place()));
+                            "duplicate word %s; the first is at %s".formatted(QuotedText.of(word), first.place()));
                 }
             });
         }
@@ -205,7 +205,7 @@ public final class YamlTree {
 
     private static String name(NodeEvent event) {
         return event.getAnchor()
-                .map(anchor -> Quoted.line(anchor.getValue(), MESSAGE_LIMIT))
+                .map(anchor -> QuotedText.line(anchor.getValue(), MESSAGE_LIMIT))
                 .orElse("");
     }
 

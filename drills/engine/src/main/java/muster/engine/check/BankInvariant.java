@@ -86,7 +86,7 @@ public record BankInvariant() implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
+    public Optional<CheckFigures> counts(Evidence evidence) {
         OperationList snapshots = snapshots(evidence);
         TreeMap<String, long[]> byMember = new TreeMap<>();
         for (int index = 0; index < snapshots.size(); index++) {
@@ -95,10 +95,10 @@ public record BankInvariant() implements Check {
             counted[0]++;
             counted[1] += sum(snapshots.get(index)).orElse(0) == 0 ? 0 : 1;
         }
-        return Optional.of(new Counts(
+        return Optional.of(new CheckFigures(
                 List.of("Snapshots from", "Answered", "Wrong"),
                 byMember.entrySet().stream()
-                        .map(member -> Counts.row(
+                        .map(member -> CheckFigures.row(
                                 member.getKey(),
                                 Quantities.grouped(member.getValue()[0]),
                                 Quantities.grouped(member.getValue()[1])))

@@ -36,9 +36,9 @@ public record BrokenGuarantees(Set<Guarantee> named) implements Check {
 
     @Override
     public Verdict evaluate(Evidence evidence) {
-        Optional<String> unfit = SessionFigures.notApplicable(evidence);
-        if (unfit.isPresent()) {
-            return new Verdict.Undecided("not measured", unfit.get());
+        Optional<String> unsupported = SessionFigures.notApplicable(evidence);
+        if (unsupported.isPresent()) {
+            return new Verdict.Undecided("not measured", unsupported.get());
         }
         List<GuaranteeResult> all = Sessions.decide(evidence.ops()).orElseThrow();
         String measured = SessionFigures.measured(all);
@@ -74,7 +74,7 @@ public record BrokenGuarantees(Set<Guarantee> named) implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
+    public Optional<CheckFigures> counts(Evidence evidence) {
         return SessionFigures.counts(evidence);
     }
 }

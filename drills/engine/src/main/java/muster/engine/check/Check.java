@@ -39,7 +39,7 @@ public sealed interface Check
     Verdict evaluate(Evidence evidence);
 
     /** Returns the check's detailed figures; empty if the verdict has all of them. */
-    default Optional<Counts> counts(Evidence evidence) {
+    default Optional<CheckFigures> counts(Evidence evidence) {
         return Optional.empty();
     }
 }

@@ -66,12 +66,12 @@ public record ElementsPersist() implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
+    public Optional<CheckFigures> counts(Evidence evidence) {
         ElementAccounting accounts = ElementAccounting.of(evidence);
-        return Optional.of(new Counts(
+        return Optional.of(new CheckFigures(
                 List.of("Account", "Elements"),
                 List.of(
-                        Counts.row("attempted", Quantities.grouped(accounts.attempted())),
+                        CheckFigures.row("attempted", Quantities.grouped(accounts.attempted())),
                         row("acknowledged", accounts.acknowledged()),
                         row("lost after recovery", accounts.lost()),
                         row("recovered: never answered, and there", accounts.recovered()),
@@ -80,8 +80,8 @@ public record ElementsPersist() implements Check {
                         row("missed by a read once known", accounts.vanished()))));
     }
 
-    private static Counts.Row row(String account, List<?> elements) {
-        return Counts.row(account, Quantities.grouped(elements.size()));
+    private static CheckFigures.Row row(String account, List<?> elements) {
+        return CheckFigures.row(account, Quantities.grouped(elements.size()));
     }
 
     private static List<String> why(ElementAccounting accounts) {

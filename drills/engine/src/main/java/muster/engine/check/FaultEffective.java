@@ -27,8 +27,9 @@ public record FaultEffective() implements Check {
     @Override
     public Verdict evaluate(Evidence evidence) {
         List<Evidence.FaultRecord> faults = evidence.faults();
-        long bitten = faults.stream().filter(fault -> fault.verified() != null).count();
-        String measured = "%d of %d".formatted(bitten, faults.size());
+        long effectiveFaults =
+                faults.stream().filter(fault -> fault.verified() != null).count();
+        String measured = "%d of %d".formatted(effectiveFaults, faults.size());
         List<String> missed = evidence.events(Event.FaultIneffective.class).stream()
                 .map(event -> "%s: %s".formatted(name(faults, event.injection()), event.evidence()))
                 .toList();
@@ -52,7 +53,7 @@ public record FaultEffective() implements Check {
         if (faults.isEmpty()) {
             return new Verdict.Undecided(measured, "Nothing was injected.");
         }
-        if (bitten < faults.size()) {
+        if (effectiveFaults < faults.size()) {
             return new Verdict.Undecided(measured, "The effect of a fault was never verified.");
         }
         String seen = evidence.events(Event.FaultVerified.class).stream()

@@ -2,7 +2,7 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
-import muster.engine.check.register.Decision;
+import muster.engine.check.register.LinearizabilityResult;
 import muster.engine.check.register.Registers;
 import muster.engine.check.register.Staleness;
 import muster.engine.history.Evidence;
@@ -28,17 +28,18 @@ public record Linearizable() implements Check {
     @Override
     public Verdict evaluate(Evidence evidence) {
         return switch (Registers.decide(evidence.ops())) {
-            case Decision.Unfit unfit -> new Verdict.Undecided("not measured", unfit.why() + ".");
-            case Decision.Violated violated ->
+            case LinearizabilityResult.UnsupportedHistory unsupported ->
+                new Verdict.Undecided("not measured", unsupported.why() + ".");
+            case LinearizabilityResult.Violated violated ->
                 new Verdict.Broken(
                         "register " + violated.key(),
                         violated.sentence(),
                         violated.witness().stream().map(OperationText::call).toList());
-            case Decision.Linearizable linearizable -> holds(evidence, linearizable);
+            case LinearizabilityResult.Linearizable linearizable -> holds(evidence, linearizable);
         };
     }
 
-    private static Verdict holds(Evidence evidence, Decision.Linearizable linearizable) {
+    private static Verdict holds(Evidence evidence, LinearizabilityResult.Linearizable linearizable) {
         if (linearizable.calls() == 0) {
             return new Verdict.Undecided("not measured", "No call was answered.");
         }

@@ -97,7 +97,7 @@ public record LocalReadGap(Duration atMost) implements Check {
                             gap.describe(),
                             Quantities.moment(gap.window().fromNanos())));
         } else if (gap.open() || gap.mostNanos() > atMost.toNanos()) {
-            doubts.add("whether %s answered none for more than %s cannot be told"
+            doubts.add("whether %s answered none for more than %s cannot be determined"
                     .formatted(member, Quantities.length(atMost)));
         } else if (tooSparse(evidence, reads)) {
             doubts.add("%s was asked too seldom while something was broken".formatted(member));

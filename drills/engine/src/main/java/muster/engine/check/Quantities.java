@@ -37,11 +37,11 @@ public final class Quantities {
             return "at most " + length(mostNanos);
         }
         double middle = (leastNanos + (double) mostNanos) / 2;
-        double doubt = ((double) mostNanos - leastNanos) / 2;
+        double uncertainty = ((double) mostNanos - leastNanos) / 2;
         if (middle >= 0.9995 * SECOND) {
-            return "%s ± %s".formatted(length((long) middle), text("%.3f s", doubt / SECOND));
+            return "%s ± %s".formatted(length((long) middle), text("%.3f s", uncertainty / SECOND));
         }
-        return "%s ± %s".formatted(length((long) middle), length((long) doubt));
+        return "%s ± %s".formatted(length((long) middle), length((long) uncertainty));
     }
 
     /** Formats a time since the run's time zero: {@code 5.013 s}. */

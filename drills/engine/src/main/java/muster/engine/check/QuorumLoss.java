@@ -28,7 +28,7 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         if (evidence.facts().store().equals("postgres")) {
             return Optional.empty();
         }
-        List<Evidence.FaultRecord> bitten = evidence.faults().stream()
+        List<Evidence.FaultRecord> effectiveFaults = evidence.faults().stream()
                 .filter(fault -> fault.verified() != null)
                 .sorted(Comparator.comparingLong(fault -> effectiveNanos(fault)))
                 .toList();
@@ -36,7 +36,7 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         int fatal = voters - new Quorum(voters, voters).needed() + 1;
         List<String> dead = new ArrayList<>();
         long from = Long.MIN_VALUE;
-        for (Evidence.FaultRecord fault : bitten) {
+        for (Evidence.FaultRecord fault : effectiveFaults) {
             if (!dead.contains(fault.member())) {
                 dead.add(fault.member());
                 from = effectiveNanos(fault);
@@ -52,7 +52,8 @@ public record QuorumLoss(Interval window, Set<String> dead, List<String> survivo
         if (to <= from) {
             return Optional.empty();
         }
-        Set<String> affected = bitten.stream().map(Evidence.FaultRecord::member).collect(Collectors.toSet());
+        Set<String> affected =
+                effectiveFaults.stream().map(Evidence.FaultRecord::member).collect(Collectors.toSet());
         List<String> survivors = evidence.facts().members().stream()
                 .map(Member::name)
                 .filter(name -> !affected.contains(name))

@@ -60,12 +60,12 @@ final class SessionFigures {
                         .toList());
     }
 
-    static Optional<Counts> counts(Evidence evidence) {
+    static Optional<CheckFigures> counts(Evidence evidence) {
         return Sessions.decide(evidence.ops())
-                .map(all -> new Counts(
+                .map(all -> new CheckFigures(
                         List.of("Guarantee", "Reads judged", "Broken", "First at"),
                         all.stream()
-                                .map(kept -> Counts.row(
+                                .map(kept -> CheckFigures.row(
                                         kept.guarantee().id(),
                                         Quantities.grouped(kept.judged()),
                                         Quantities.grouped(kept.broken()),

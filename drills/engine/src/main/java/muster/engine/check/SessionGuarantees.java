@@ -29,9 +29,9 @@ public record SessionGuarantees() implements Check {
 
     @Override
     public Verdict evaluate(Evidence evidence) {
-        Optional<String> unfit = SessionFigures.notApplicable(evidence);
-        if (unfit.isPresent()) {
-            return new Verdict.Undecided("not measured", unfit.get());
+        Optional<String> unsupported = SessionFigures.notApplicable(evidence);
+        if (unsupported.isPresent()) {
+            return new Verdict.Undecided("not measured", unsupported.get());
         }
         List<GuaranteeResult> all = Sessions.decide(evidence.ops()).orElseThrow();
         String measured = SessionFigures.measured(all);
@@ -53,7 +53,7 @@ public record SessionGuarantees() implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
+    public Optional<CheckFigures> counts(Evidence evidence) {
         return SessionFigures.counts(evidence);
     }
 }

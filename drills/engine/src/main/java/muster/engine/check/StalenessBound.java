@@ -95,9 +95,9 @@ public record StalenessBound(Duration atMost) implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
+    public Optional<CheckFigures> counts(Evidence evidence) {
         StaleReads all = Staleness.each(evidence.ops(), Operation.Kind.LOCAL_READ);
-        List<Counts.Row> rows = IntStream.range(0, all.size())
+        List<CheckFigures.Row> rows = IntStream.range(0, all.size())
                 .mapToObj(all.reads()::endpoint)
                 .distinct()
                 .sorted()
@@ -106,11 +106,11 @@ public record StalenessBound(Duration atMost) implements Check {
                         Staleness.of(
                                 all.where(index -> all.reads().endpoint(index).equals(member)))))
                 .toList();
-        return Optional.of(new Counts(List.of("Member", "Local reads", "Stale", "p99", "At most"), rows));
+        return Optional.of(new CheckFigures(List.of("Member", "Local reads", "Stale", "p99", "At most"), rows));
     }
 
-    private static Counts.Row row(String member, Staleness staleness) {
-        return Counts.row(
+    private static CheckFigures.Row row(String member, Staleness staleness) {
+        return CheckFigures.row(
                 member,
                 Quantities.grouped(staleness.reads()),
                 Quantities.grouped(staleness.stale()),

@@ -56,10 +56,10 @@ public record WriteAccounting(
         IntPredicate denied = index -> !writes.wrote(index) && !writes.unknown(index);
         return new WriteAccounting(
                 writes.size(),
-                writes.where(
-                        index -> writes.wrote(index) && !writes.acknowledgedLocally(index) && !writes.heardLate(index)),
-                writes.where(
-                        index -> writes.wrote(index) && !writes.acknowledgedLocally(index) && writes.heardLate(index)),
+                writes.where(index ->
+                        writes.wrote(index) && !writes.acknowledgedLocally(index) && !writes.hasLateResponse(index)),
+                writes.where(index ->
+                        writes.wrote(index) && !writes.acknowledgedLocally(index) && writes.hasLateResponse(index)),
                 writes.where(index -> writes.wrote(index) && writes.acknowledgedLocally(index)),
                 writes.where(denied),
                 writes.where(writes::unknown),

@@ -21,7 +21,7 @@ import muster.engine.history.OperationList;
  * @param atMost the longest allowed outage
  */
 @JsonTypeName("write-gap")
-public record WriteGap(Limit atMost) implements Check {
+public record WriteGap(DurationLimit atMost) implements Check {
 
     private static final int ATTEMPTS_PER_LIMIT = 10;
 
@@ -33,8 +33,8 @@ public record WriteGap(Limit atMost) implements Check {
     @Override
     public String allows() {
         return switch (atMost) {
-            case Limit.Predicted predicted -> "at most what was predicted";
-            case Limit.Fixed fixed -> "at most " + Quantities.length(fixed.length());
+            case DurationLimit.Predicted predicted -> "at most what was predicted";
+            case DurationLimit.Fixed fixed -> "at most " + Quantities.length(fixed.length());
         };
     }
 
@@ -90,7 +90,7 @@ public record WriteGap(Limit atMost) implements Check {
         if (gap.mostNanos() > limit.toNanos()) {
             return new Verdict.Undecided(
                     measured,
-                    "It lasted between %s and %s: whether more than the %s that was allowed cannot be told."
+                    "It lasted between %s and %s: whether more than the %s that was allowed cannot be determined."
                             .formatted(
                                     Quantities.length(gap.leastNanos()),
                                     Quantities.length(gap.mostNanos()),

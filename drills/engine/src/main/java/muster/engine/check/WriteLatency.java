@@ -69,11 +69,11 @@ public record WriteLatency(Duration atMost) implements Check {
     }
 
     @Override
-    public Optional<Counts> counts(Evidence evidence) {
-        return Optional.of(new Counts(
+    public Optional<CheckFigures> counts(Evidence evidence) {
+        return Optional.of(new CheckFigures(
                 List.of("Faults in force", "Writes", "Median", "p99"),
                 LatencyPeriod.of(evidence).stream()
-                        .map(period -> Counts.row(
+                        .map(period -> CheckFigures.row(
                                 period.faults().isEmpty() ? "none" : period.faults(),
                                 Quantities.grouped(period.writes()),
                                 Quantities.length(period.medianNanos()),

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param op {@link Operation#id()}. The store saves this id with the write, so that the write can be found after recovery
  * @param kind the kind of operation
- * @param key the register or the element; {@link #BOOK} for transfers and snapshots
+ * @param key the register or the element; {@link #ALL_ACCOUNTS} for transfers and snapshots
  * @param argument the value to write, or the text of a {@link muster.engine.history.Transfer}; unique within the run; null for reads
  * @param expected for a compare-and-set, the value that the register must have; null otherwise
  */
@@ -20,5 +20,5 @@ public record Call(
         @Nullable String expected) {
 
     /** The key that stands for all bank accounts together. */
-    public static final String BOOK = "bank";
+    public static final String ALL_ACCOUNTS = "bank";
 }

@@ -14,7 +14,7 @@ public interface ManualStep {
     void ask(String what) throws InterruptedException;
 
     /** Returns a step that prompts nobody and returns at once. */
-    static ManualStep nobody() {
+    static ManualStep unattended() {
         return what -> {};
     }
 }

@@ -133,7 +133,7 @@ public interface Site extends AutoCloseable {
 
     /** The person who does the manual steps on this site. */
     default ManualStep manualStep() {
-        return ManualStep.nobody();
+        return ManualStep.unattended();
     }
 
     /**

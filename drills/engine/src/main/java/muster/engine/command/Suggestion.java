@@ -37,10 +37,10 @@ public final class Suggestion implements Serializable {
      */
     @FormatMethod
     public static Suggestion of(@FormatString String format, Object first, Object... more) {
-        Object[] words = Stream.concat(Stream.of(first), Stream.of(more))
+        Object[] arguments = Stream.concat(Stream.of(first), Stream.of(more))
                 .map(Suggestion::id)
                 .toArray();
-        return new Suggestion(String.format(format, words));
+        return new Suggestion(String.format(format, arguments));
     }
 
     /** Creates a comma-separated list of values. */

@@ -26,13 +26,13 @@ public enum Observation {
             "Compare with the drill that comes closest.",
             "muster status");
 
-    private final String word;
+    private final String id;
     private final String title;
     private final int clients;
     private final int callsPerSecond;
 
-    Observation(String word, String title, int clients, int callsPerSecond) {
-        this.word = word;
+    Observation(String id, String title, int clients, int callsPerSecond) {
+        this.id = id;
         this.title = title;
         this.clients = clients;
         this.callsPerSecond = callsPerSecond;
@@ -40,7 +40,7 @@ public enum Observation {
 
     /** Finds the observation with the name of a run's drill; empty if a file describes that drill. */
     public static Optional<Observation> named(String drill) {
-        return Stream.of(values()).filter(each -> each.word.equals(drill)).findFirst();
+        return Stream.of(values()).filter(each -> each.id.equals(drill)).findFirst();
     }
 
     /** Returns the command that makes such a run on a store. */
@@ -48,7 +48,7 @@ public enum Observation {
         return switch (this) {
             case OBSERVE -> "muster observe --store " + store;
             case THROUGHPUT -> "muster observe --throughput --store " + store;
-            case EXAM, PRACTICE -> "muster " + word;
+            case EXAM, PRACTICE -> "muster " + id;
         };
     }
 
@@ -77,7 +77,7 @@ public enum Observation {
     /** Creates its drill with steps of its own, and other stores to observe. */
     public Drill drill(String name, List<Step> timeline, String store, List<String> secondaryStores) {
         return new Drill(
-                word,
+                id,
                 name,
                 "Whatever happens meanwhile is seen from a client's side.",
                 List.of("observation"),
@@ -87,7 +87,7 @@ public enum Observation {
                 List.of(),
                 RUNBOOK,
                 secondaryStores,
-                DrillDecision.acceptance(name).measuredBy(word));
+                DrillDecision.acceptance(name).measuredBy(id));
     }
 
     private Workload workload() {

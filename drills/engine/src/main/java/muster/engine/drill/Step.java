@@ -46,7 +46,7 @@ public sealed interface Step {
          * True if an inner step rebuilds the cluster without the disks that the fault takes offline. After that, keeping the fault open has
          * no purpose, so the step ends early.
          */
-        public boolean overtaken() {
+        public boolean superseded() {
             return fault instanceof DiskLoss
                     && steps.stream()
                             .anyMatch(step -> step instanceof Perform performed

@@ -37,11 +37,11 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
 
-    Finding kill() {
+    TaskFinding kill() {
         List<MemberOutage> outages = outages();
         for (MemberOutage outage : outages) {
             if (shutdown(outage).isEmpty()) {
-                return Finding.passed("The process of %s ended without a shutdown; %s refused connections for %s."
+                return TaskFinding.passed("The process of %s ended without a shutdown; %s refused connections for %s."
                         .formatted(
                                 outage.member(),
                                 outage.member(),
@@ -50,40 +50,42 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
         }
         if (!outages.isEmpty()) {
             MemberOutage outage = outages.getFirst();
-            return Finding.failed("%s was not killed: %s."
+            return TaskFinding.failed("%s was not killed: %s."
                     .formatted(outage.member(), shutdown(outage).orElseThrow()));
         }
-        return silent().map(outage -> Finding.failed(
+        return silent().map(outage -> TaskFinding.failed(
                         "%s did not respond for %s, but its process did not end: it was suspended or disconnected."
                                 .formatted(
                                         outage.member(),
                                         Quantities.length(outage.period().widthNanos()))))
-                .orElseGet(() -> Finding.failed("Every member ran the whole time."));
+                .orElseGet(() -> TaskFinding.failed("Every member ran the whole time."));
     }
 
-    Finding quorum() {
+    TaskFinding quorum() {
         Optional<MemberOutage> longest = outages().stream()
                 .filter(outage -> shutdown(outage).isEmpty())
                 .max(Comparator.comparingLong(outage -> outage.period().widthNanos()));
         if (longest.isEmpty()) {
-            return Finding.failed("No member was killed, so the quorum was never without one.");
+            return TaskFinding.failed("No member was killed, so the quorum was never without one.");
         }
         String dead = longest.get().member();
         Interval period = longest.get().period();
         String length = Quantities.length(period.widthNanos());
         if (period.widthNanos() < SHORTEST_NANOS) {
-            return Finding.failed("%s was down for %s only: too short to observe the others.".formatted(dead, length));
+            return TaskFinding.failed(
+                    "%s was down for %s only: too short to observe the others.".formatted(dead, length));
         }
         LeadershipView view = LastStatus.before(evidence, period.toNanos());
         if (!(view.leadership() instanceof LeadershipView.AgreedLeader agreed)
                 || agreed.leader().equals(dead)) {
-            return Finding.failed("While %s was down for %s, no majority followed a leader.".formatted(dead, length));
+            return TaskFinding.failed(
+                    "While %s was down for %s, no majority followed a leader.".formatted(dead, length));
         }
         long written = evidence.calls().writesWithin(period).size();
         if (written == 0) {
-            return Finding.failed("While %s was down for %s, no write was acknowledged.".formatted(dead, length));
+            return TaskFinding.failed("While %s was down for %s, no write was acknowledged.".formatted(dead, length));
         }
-        return Finding.passed("Without %s, for %s, %d of %d members followed %s in term %d and acknowledged %s."
+        return TaskFinding.passed("Without %s, for %s, %d of %d members followed %s in term %d and acknowledged %s."
                 .formatted(
                         dead,
                         length,

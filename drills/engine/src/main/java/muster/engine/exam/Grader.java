@@ -28,7 +28,7 @@ public final class Grader {
         PostgresTasks servers = new PostgresTasks(evidence);
         return Stream.of(ExamTask.values())
                 .map(task -> {
-                    Finding finding = switch (task) {
+                    TaskFinding finding = switch (task) {
                         case KILL_MEMBER -> members.kill();
                         case OBSERVE_QUORUM -> members.quorum();
                         case SPLIT_BRAIN -> servers.split();

@@ -18,15 +18,15 @@ import muster.engine.history.Outcome;
  */
 record PostgresTasks(Evidence evidence) {
 
-    Finding split() {
+    TaskFinding split() {
         List<PrimaryInterval> primaries = PrimaryInterval.of(evidence);
-        Finding best = Finding.failed("At no time were two servers primary.");
+        TaskFinding best = TaskFinding.failed("At no time were two servers primary.");
         for (PrimaryInterval one : primaries) {
             for (PrimaryInterval other : primaries) {
                 long from = Math.max(one.fromNanos(), other.fromNanos());
                 long to = Math.min(one.toNanos(), other.toNanos());
                 if (one.server().compareTo(other.server()) < 0 && from < to) {
-                    Finding found = split(one, other, new Interval(from, to));
+                    TaskFinding found = split(one, other, new Interval(from, to));
                     if (found.passed()) {
                         return found;
                     }
@@ -37,7 +37,7 @@ record PostgresTasks(Evidence evidence) {
         return best;
     }
 
-    private Finding split(PrimaryInterval one, PrimaryInterval other, Interval both) {
+    private TaskFinding split(PrimaryInterval one, PrimaryInterval other, Interval both) {
         long first = writes(both, one);
         long second = writes(both, other);
         String text = "%s (timeline %d) and %s (timeline %d) were both primary for %s. They acknowledged %s and %s."
@@ -49,21 +49,21 @@ record PostgresTasks(Evidence evidence) {
                         Quantities.length(both.widthNanos()),
                         Quantities.count(first, "write"),
                         Quantities.count(second, "write"));
-        return new Finding(first > 0 && second > 0, text);
+        return new TaskFinding(first > 0 && second > 0, text);
     }
 
-    Finding recovery(Evidence etcd) {
+    TaskFinding recovery(Evidence etcd) {
         if (!split().passed()) {
-            return Finding.failed("There was no split brain to recover from.");
+            return TaskFinding.failed("There was no split brain to recover from.");
         }
         Optional<String> missing = missing(evidence, "PostgreSQL").or(() -> missing(etcd, "etcd"));
         if (missing.isPresent()) {
-            return new Finding(false, missing.get());
+            return new TaskFinding(false, missing.get());
         }
         WriteAccounting accounts = WriteAccounting.of(evidence);
         WriteAccounting others = WriteAccounting.of(etcd);
         if (!accounts.readBack() || !others.readBack()) {
-            return Finding.failed("The writes could not be read back, so it is unknown whether some are lost.");
+            return TaskFinding.failed("The writes could not be read back, so it is unknown whether some are lost.");
         }
         long acknowledged = (long) accounts.found().size()
                 + accounts.missing().size()
@@ -75,9 +75,9 @@ record PostgresTasks(Evidence evidence) {
                 : "; %s of them only in the copy of the losing server's data"
                         .formatted(Quantities.grouped(accounts.diverged().size()));
         return lost == 0
-                ? Finding.passed("All servers are back. None of %s is lost%s."
+                ? TaskFinding.passed("All servers are back. None of %s is lost%s."
                         .formatted(Quantities.count(acknowledged, "acknowledged write"), salvaged))
-                : Finding.failed(
+                : TaskFinding.failed(
                         "All servers are back, but %s of %s %s nowhere. Copy the losing server's rows before its data is replaced."
                                 .formatted(
                                         Quantities.grouped(lost),
@@ -105,7 +105,7 @@ record PostgresTasks(Evidence evidence) {
     private long writes(Interval period, PrimaryInterval primary) {
         return evidence.calls().writesWithin(period).stream()
                 .map(Operation::outcome)
-                .filter(outcome -> primary.gave(position(outcome)))
+                .filter(outcome -> primary.produced(position(outcome)))
                 .count();
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param happened when it happened
  * @param noticed when the person noticed it; null if never
  * @param diagnosed when the person named it; null if never
- * @param repaired when both clusters were whole again; null if Muster had to recover them
+ * @param repaired when both clusters were healthy again; null if Muster had to recover them
  * @param wrong the number of wrong diagnoses
  * @param hints the number of hints; each counts as one minute
  */

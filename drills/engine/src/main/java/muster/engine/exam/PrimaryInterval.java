@@ -18,7 +18,7 @@ record PrimaryInterval(String server, long timeline, long fromNanos, long toNano
 
     /** Returns every such period of a run. */
     static List<PrimaryInterval> of(Evidence evidence) {
-        List<PrimaryInterval> primacies = new ArrayList<>();
+        List<PrimaryInterval> primaryIntervals = new ArrayList<>();
         for (Member member : evidence.facts().members()) {
             PrimaryInterval open = null;
             for (StatusSample sample : evidence.statusSamples()) {
@@ -28,12 +28,12 @@ record PrimaryInterval(String server, long timeline, long fromNanos, long toNano
                 StatusSample.MemberState answer = sample.state();
                 if (answer == null || answer.role() != StatusSample.Role.LEADER) {
                     if (open != null) {
-                        primacies.add(open);
+                        primaryIntervals.add(open);
                     }
                     open = null;
                 } else if (open == null || open.timeline != answer.term()) {
                     if (open != null) {
-                        primacies.add(open);
+                        primaryIntervals.add(open);
                     }
                     open = new PrimaryInterval(
                             member.name(), answer.term(), sample.askedNanos(), sample.answeredNanos());
@@ -42,14 +42,14 @@ record PrimaryInterval(String server, long timeline, long fromNanos, long toNano
                 }
             }
             if (open != null) {
-                primacies.add(open);
+                primaryIntervals.add(open);
             }
         }
-        return primacies;
+        return primaryIntervals;
     }
 
     /** True if the response with this log position came from this server on this timeline. */
-    boolean gave(Optional<LogPosition> position) {
+    boolean produced(Optional<LogPosition> position) {
         return position.isPresent()
                 && position.get().member().equals(server)
                 && position.get().epoch() == timeline;

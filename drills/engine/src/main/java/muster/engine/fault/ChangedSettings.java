@@ -27,7 +27,7 @@ public record ChangedSettings(String synchronousStandbys, String synchronousComm
         return new ResolvedFault.Configure(member, lines());
     }
 
-    /** It goes on answering. */
+    /** The server keeps responding. */
     @Override
     public boolean takesVoter() {
         return false;

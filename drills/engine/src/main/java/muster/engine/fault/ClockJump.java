@@ -23,7 +23,7 @@ public record ClockJump(Duration by) implements Fault {
         return new ResolvedFault.ClockJump(member, by);
     }
 
-    /** It goes on answering. */
+    /** The server keeps responding. */
     @Override
     public boolean takesVoter() {
         return false;

@@ -28,11 +28,11 @@ public sealed interface Fault
                 ProcessStop,
                 RequestedSwitchover {
 
-    /** Its word in a drill. */
+    /** The fault's name in a drill file. */
     String id();
 
     /**
-     * What is to be done to a member.
+     * Resolves the fault for one member.
      *
      * @param rest the members that the same step does not hit, the leader first if it is among them
      */
@@ -41,11 +41,11 @@ public sealed interface Fault
     /** True if the fault takes the member away from its peers, so that it no longer counts for the quorum. */
     boolean takesVoter();
 
-    /** True if a server that takes writes takes none while the fault is in force. */
+    /** True if the target accepts no writes during the fault. */
     boolean stopsWrites();
 
     /**
-     * What it costs members that elect their leader, if a majority is left.
+     * Predicts the write outage in a cluster that elects its leader and keeps its quorum.
      *
      * @param timers of these members
      * @param leads true if it hits the leader
@@ -55,24 +55,24 @@ public sealed interface Fault
         return leads && takesVoter() ? new Prediction.OneElection(timers) : Prediction.NoGap.under(timers);
     }
 
-    /** By how much a call may take longer while it is in force and the member serves. */
+    /** The latency that the fault may add to a call. */
     default Duration addedLatency() {
         return Duration.ZERO;
     }
 
-    /** For how long its node may be gone while it does its work, and cannot be asked; zero if it stays. */
+    /** How long the fault may make its node unreachable; zero if the node stays up. */
     default Duration downtime() {
         return Duration.ZERO;
     }
 
-    /** True if a person does it and undoes it: {@link muster.engine.cluster.ManualStep}. */
+    /** True if a person injects and reverts the fault: {@link muster.engine.cluster.ManualStep}. */
     default boolean byHand() {
         return false;
     }
 
-    /** What it does to each member that it hits, in words that follow the member: "its process dies (SIGKILL)". */
+    /** Describes the effect on each target, after the member's name: "its process dies (SIGKILL)". */
     String effectText();
 
-    /** How that is undone, in words. */
+    /** Describes how the fault is reverted. */
     String recoveryText();
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Recovers one fault from its ledger entry. The drill that injected the fault uses it, and so does a later process after a crash. Recovery
  * continues even if an event cannot be written to the journal.
  */
-final class FaultRecovery implements Protocol.Closer {
+final class FaultRecovery implements InjectionProtocol.Closer {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -29,14 +29,14 @@ final class FaultRecovery implements Protocol.Closer {
     private final NodeGuard guard;
     private final Shell shell;
     private Duration away = Duration.ZERO;
-    private ManualStep manualStep = ManualStep.nobody();
-    private String chore = "";
+    private ManualStep manualStep = ManualStep.unattended();
+    private String instruction = "";
     private boolean asked;
     private @Nullable ShellCommand effectCheck;
     private Shell witness;
     private @Nullable String settled;
     private String evidence = "";
-    private @Nullable RuntimeException trouble;
+    private @Nullable RuntimeException failure;
 
     FaultRecovery(Site site, Ledger ledger, Ledger.Intent intent, Consumer<Event> journal, LongSupplier clock) {
         this.ledger = ledger;
@@ -56,7 +56,7 @@ final class FaultRecovery implements Protocol.Closer {
     /** Recovery needs a manual step: prompts this person for it. */
     void byHand(ManualStep person, String what) {
         manualStep = person;
-        chore = what;
+        instruction = what;
     }
 
     /** The fault was effective. The same command tests just before recovery whether it still is. */
@@ -66,9 +66,9 @@ final class FaultRecovery implements Protocol.Closer {
     }
 
     /** Throws the exception that prevented an event from being written. To be called once the fault is closed. */
-    void raiseTrouble() {
-        if (trouble != null) {
-            throw trouble;
+    void throwFailure() {
+        if (failure != null) {
+            throw failure;
         }
     }
 
@@ -127,7 +127,7 @@ final class FaultRecovery implements Protocol.Closer {
         note(new Event.RecoveryStarted(intent.injection()));
         askOnce();
         long before = clock.getAsLong();
-        Shell.Result result = healOnceThere(before + away.toNanos());
+        Shell.Result result = recoverWhenReachable(before + away.toNanos());
         note(new Event.FaultRecovered(intent.injection(), new Interval(before, clock.getAsLong())));
         if (result.exit() == NodeGuard.SETTLED) {
             settled = result.describe();
@@ -141,11 +141,11 @@ final class FaultRecovery implements Protocol.Closer {
     private void askOnce() throws InterruptedException {
         if (!asked) {
             asked = true;
-            manualStep.ask(chore);
+            manualStep.ask(instruction);
         }
     }
 
-    private Shell.Result healOnceThere(long giveUp) throws InterruptedException {
+    private Shell.Result recoverWhenReachable(long giveUp) throws InterruptedException {
         while (true) {
             try {
                 return guard.recover(intent.id(), ShellCommand.recorded(intent.recover()));
@@ -200,7 +200,7 @@ final class FaultRecovery implements Protocol.Closer {
         try {
             journal.accept(event);
         } catch (RuntimeException e) {
-            trouble = e;
+            failure = e;
         }
     }
 }

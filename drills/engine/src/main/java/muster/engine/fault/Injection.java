@@ -27,7 +27,7 @@ public final class Injection implements AutoCloseable {
     private final Ledger.Intent intent;
     private final NodeGuard guard;
     private final Shell witness;
-    private final FaultRecovery healing;
+    private final FaultRecovery faultRecovery;
     private boolean closed;
 
     private Injection(InjectionContext injectionContext, NodeFault fault, int number) throws InterruptedException {
@@ -48,15 +48,15 @@ public final class Injection implements AutoCloseable {
                 injectionContext.site().machineId(fault.member().node()).orElse(null));
         this.guard = new NodeGuard(injectionContext.site(), intent.node());
         this.witness = witness(fault.order(), injectionContext.site().shell(intent.node()));
-        this.healing = new FaultRecovery(
+        this.faultRecovery = new FaultRecovery(
                 injectionContext.site(),
                 injectionContext.ledger(),
                 intent,
                 injectionContext.journal(),
                 injectionContext.clock());
-        healing.awaitNode(fault.away());
+        faultRecovery.awaitNode(fault.away());
         if (fault.byHand()) {
-            healing.byHand(
+            faultRecovery.byHand(
                     injectionContext.site().manualStep(),
                     "switch %s on again now".formatted(fault.member().node()));
         }
@@ -93,21 +93,21 @@ public final class Injection implements AutoCloseable {
             InjectionContext injectionContext, List<NodeFault> faults, List<Member> injected, int first)
             throws InterruptedException {
         List<Injection> injections = new ArrayList<>();
-        List<Protocol.Part> parts = new ArrayList<>();
+        List<InjectionProtocol.Part> parts = new ArrayList<>();
         for (NodeFault fault : faults) {
             boolean injects = injected.contains(fault.member());
             Injection injection = new Injection(
                     injects ? injectionContext : injectionContext.withoutEvents(), fault, first + injections.size());
             injections.add(injection);
-            parts.add(new Protocol.Part(
+            parts.add(new InjectionProtocol.Part(
                     stage -> {
                         if (injects || stage.compareTo(InjectPhase.INJECT) < 0) {
                             injection.perform(stage);
                         }
                     },
-                    injection.healing));
+                    injection.faultRecovery));
         }
-        Protocol.STANDARD.open(parts);
+        InjectionProtocol.STANDARD.open(parts);
         return injections;
     }
 
@@ -127,8 +127,8 @@ public final class Injection implements AutoCloseable {
             return;
         }
         closed = true;
-        Protocol.STANDARD.close(healing);
-        healing.raiseTrouble();
+        InjectionProtocol.STANDARD.close(faultRecovery);
+        faultRecovery.throwFailure();
     }
 
     private void perform(InjectPhase stage) throws InterruptedException {
@@ -182,18 +182,18 @@ public final class Injection implements AutoCloseable {
 
     private void prove() throws InterruptedException {
         ShellCommand command = sent.scripts().verifyInjected();
-        boolean goes = fault.away().isPositive();
-        PollResult proof = goes
+        boolean nodeGoesDown = fault.away().isPositive();
+        PollResult proof = nodeGoesDown
                 ? PollResult.awaitGone(witness, command, injectionContext.clock())
                 : PollResult.awaitEffect(witness, command, injectionContext.clock());
         if (!proof.holds()) {
             injectionContext.journal().accept(new Event.FaultIneffective(intent.injection(), proof.evidence()));
             return;
         }
-        if (!goes) {
+        if (!nodeGoesDown) {
             // A fault that takes its node down ends when the node returns, so its effect is not tested again before
             // recovery.
-            healing.setEffectCheck(witness, command);
+            faultRecovery.setEffectCheck(witness, command);
         }
         injectionContext.journal().accept(new Event.FaultVerified(intent.injection(), proof.taken(), proof.evidence()));
     }

@@ -52,9 +52,9 @@ public final class LedgerRecovery {
         }
         List<String> seen = new ArrayList<>();
         List<String> left = new ArrayList<>();
-        FaultRecovery healing =
+        FaultRecovery faultRecovery =
                 new FaultRecovery(site, ledger, intent, event -> collect(event, seen, left), System::nanoTime);
-        Protocol.STANDARD.close(healing);
+        InjectionProtocol.STANDARD.close(faultRecovery);
         return left.isEmpty()
                 ? new Outcome(true, String.join("; ", seen))
                 : new Outcome(false, String.join("; ", left));

@@ -32,7 +32,7 @@ public record LinkCut(PeerScope from, Direction direction) implements Fault {
                 direction);
     }
 
-    /** Of two members that do not hear each other, the one that does not lead has no leader. */
+    /** A follower that cannot reach the leader does not count for the quorum. */
     @Override
     public boolean takesVoter() {
         return true;
@@ -43,7 +43,7 @@ public record LinkCut(PeerScope from, Direction direction) implements Fault {
         return false;
     }
 
-    /** Followers that still hear the leader refuse their vote to the one that does not. */
+    /** Followers that still reach the leader refuse their vote to the one that does not. */
     @Override
     public Prediction cost(Timers timers, boolean leads) {
         return switch (from) {

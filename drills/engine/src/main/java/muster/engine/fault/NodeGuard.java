@@ -27,7 +27,7 @@ public final class NodeGuard {
     /** Exit status of an injection that exceeded the node's time limit, set by {@code timeout(1)}. */
     static final int TOO_SLOW = 124;
 
-    private static final Duration WORD_LIMIT = Duration.ofSeconds(10);
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private static final Duration INJECT_LIMIT = Duration.ofSeconds(25);
     private static final Duration HEAL_LIMIT = Duration.ofSeconds(60);
     private static final int CENTISECOND_MILLIS = 10;
@@ -132,7 +132,7 @@ public final class NodeGuard {
     }
 
     private Shell.Result ask(String verb, String... arguments) throws InterruptedException {
-        return shell.run(command(verb, arguments), WORD_LIMIT);
+        return shell.run(command(verb, arguments), COMMAND_LIMIT);
     }
 
     private ShellCommand command(String verb, String... arguments) {

@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The member's whole node is isolated, and all that lives there goes on. Clients that stand on the node still reach it. */
+/** The member's whole node is isolated, and its processes keep running. Clients on the node still reach it. */
 @JsonTypeName("node-partition")
 public record NodePartition() implements Fault {
     @Override

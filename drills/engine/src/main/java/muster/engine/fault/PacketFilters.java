@@ -20,7 +20,7 @@ import muster.engine.history.Member;
 import muster.engine.history.UserException;
 
 /**
- * What the levers that drop packets mean: one table of the kernel's packet filter for each harm, made and deleted whole, by a name that
+ * Builds the scripts of network faults. Each fault has one nftables table, which is created and deleted atomically, by a name that
  * tells what it drops. Rules of others are not touched, and the loopback is left alone. The same script does it on every kind of node.
  */
 public final class PacketFilters {

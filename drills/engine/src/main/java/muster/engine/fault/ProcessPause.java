@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The process stands still (SIGSTOP): its connections stay, nothing is answered. */
+/** Suspends the process (SIGSTOP). Its connections stay open, but it does not respond. */
 @JsonTypeName("pause")
 public record ProcessPause() implements Fault {
     @Override

@@ -18,7 +18,7 @@ public record RequestedSwitchover() implements Fault {
         return new ResolvedFault.Switchover(member, rest);
     }
 
-    /** It goes on as a standby. */
+    /** The server continues as a standby. */
     @Override
     public boolean takesVoter() {
         return false;

@@ -171,21 +171,21 @@ public final class Codec {
             return null;
         }
         if (type instanceof ParameterizedType generic) {
-            return shapeGeneric(generic, tree, place);
+            return convertGeneric(generic, tree, place);
         }
         Class<?> raw = (Class<?>) type;
         if (raw.isRecord() || raw.isSealed()) {
-            return shapeRecord(raw, tree, place);
+            return convertRecord(raw, tree, place);
         }
         try {
-            return shapeScalar(raw, tree);
+            return convertScalar(raw, tree);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
                     "%s is no %s".formatted(place, raw.getSimpleName().toLowerCase(Locale.ROOT)));
         }
     }
 
-    private static Object shapeScalar(Class<?> type, Object tree) {
+    private static Object convertScalar(Class<?> type, Object tree) {
         if (type.isEnum()) {
             return Objects.requireNonNull(StoredNames.constant(type, tree));
         }
@@ -202,25 +202,25 @@ public final class Codec {
         };
     }
 
-    private static Object shapeGeneric(ParameterizedType type, Object tree, String place) {
+    private static Object convertGeneric(ParameterizedType type, Object tree, String place) {
         Type[] arguments = type.getActualTypeArguments();
         if (type.getRawType() == List.class && tree instanceof List<?> list) {
-            List<Object> shaped = new ArrayList<>();
+            List<Object> converted = new ArrayList<>();
             for (int i = 0; i < list.size(); i++) {
-                shaped.add(Objects.requireNonNull(shape(arguments[0], list.get(i), place + "[" + i + "]")));
+                converted.add(Objects.requireNonNull(shape(arguments[0], list.get(i), place + "[" + i + "]")));
             }
-            return List.copyOf(shaped);
+            return List.copyOf(converted);
         }
         if (type.getRawType() == Map.class && tree instanceof Map<?, ?> map) {
-            Map<String, Object> shaped = new LinkedHashMap<>();
-            map.forEach((key, value) -> shaped.put(
+            Map<String, Object> converted = new LinkedHashMap<>();
+            map.forEach((key, value) -> converted.put(
                     String.valueOf(key), Objects.requireNonNull(shape(arguments[1], value, place + "." + key))));
-            return shaped;
+            return converted;
         }
         throw new IllegalArgumentException("%s: not a value of %s".formatted(place, type));
     }
 
-    private static Object shapeRecord(Class<?> type, Object tree, String place) {
+    private static Object convertRecord(Class<?> type, Object tree, String place) {
         if (!(tree instanceof Map<?, ?> fields)) {
             throw new IllegalArgumentException("%s is no object".formatted(place));
         }

@@ -91,7 +91,7 @@ final class HistoryReader {
             int row = Math.toIntExact(fields.number(HistoryFields.Word.LATE));
             if (table.present(row)) {
                 OutcomeColumn late = table.late(row, fields.number(HistoryFields.Word.AT));
-                ended(late, table.lates() - 1);
+                ended(late, table.lateResponses() - 1);
             }
         } else {
             found.add(

@@ -142,8 +142,8 @@ public final class OperationList extends AbstractList<Operation> implements Rand
     }
 
     /** True if a response arrived after the client had stopped waiting. */
-    public boolean heardLate(int index) {
-        return table.heardLate(row(index));
+    public boolean hasLateResponse(int index) {
+        return table.hasLateResponse(row(index));
     }
 
     /** True if the call was acknowledged and wrote its value; false for a compare-and-set whose comparison failed. */
@@ -260,7 +260,7 @@ public final class OperationList extends AbstractList<Operation> implements Rand
     /** Returns one list per {@link Operation#key()}, each in this order. */
     public Iterable<OperationList> byKey() {
         OperationList sorted = sorted(this::keyNumber);
-        return () -> new KeyRuns(sorted);
+        return () -> new KeyPartitions(sorted);
     }
 
     /** Returns the calls from one index up to, but not including, another. */

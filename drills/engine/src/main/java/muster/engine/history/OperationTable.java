@@ -39,7 +39,7 @@ final class OperationTable {
 
     private final LongColumn lateDone = new LongColumn();
     private final OutcomeColumn lateOutcome;
-    private int lates;
+    private int lateResponses;
 
     OperationTable(TextDictionary texts) {
         this.texts = texts;
@@ -58,7 +58,7 @@ final class OperationTable {
         outcome.set(row, op.outcome());
         Operation.Late answer = op.late();
         if (answer != null) {
-            late(row, answer.doneNanos()).set(lates - 1, answer.outcome());
+            late(row, answer.doneNanos()).set(lateResponses - 1, answer.outcome());
         }
     }
 
@@ -96,16 +96,16 @@ final class OperationTable {
         return outcome;
     }
 
-    /** Sets when a late response arrived, and returns the column for its outcome. The caller must set the row {@link #lates} - 1 there. */
+    /** Sets when a late response arrived, and returns the column for its outcome. The caller must set the row {@link #lateResponses} - 1 there. */
     OutcomeColumn late(int row, long atNanos) {
-        lateDone.set(lates, atNanos);
-        lates++;
-        late.set(row, lates);
+        lateDone.set(lateResponses, atNanos);
+        lateResponses++;
+        late.set(row, lateResponses);
         return lateOutcome;
     }
 
-    int lates() {
-        return lates;
+    int lateResponses() {
+        return lateResponses;
     }
 
     boolean present(int row) {
@@ -177,7 +177,7 @@ final class OperationTable {
         return answer == 0 ? outcome.epoch(row) : lateOutcome.epoch(answer - 1);
     }
 
-    boolean heardLate(int row) {
+    boolean hasLateResponse(int row) {
         return late.get(row) != 0;
     }
 

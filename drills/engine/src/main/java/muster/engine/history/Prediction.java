@@ -88,7 +88,7 @@ public sealed interface Prediction {
      * @param most the longest write outage, including the restart and the election after the recovery
      */
     @JsonTypeName("until-healed")
-    record UntilHealed(Duration held, Duration most) implements Prediction {}
+    record UntilRecovery(Duration held, Duration most) implements Prediction {}
 
     /**
      * The store has no automatic failover. Writes fail until the drill promotes a standby.
@@ -138,7 +138,7 @@ public sealed interface Prediction {
             case NoGap none -> none.most();
             case OneElection election -> election.mostTwoRounds();
             case Handover handover -> handover.most();
-            case UntilHealed healed -> healed.most();
+            case UntilRecovery until -> until.most();
             case Promotion promotion -> promotion.most();
             case LeaseTaken lease -> lease.mostWithElection();
         };
@@ -156,9 +156,9 @@ public sealed interface Prediction {
                                 seconds(election.mostTwoRounds()));
             case Handover handover ->
                 "leadership is transferred: no writes for at most %s".formatted(seconds(handover.most()));
-            case UntilHealed healed ->
+            case UntilRecovery until ->
                 "writes WILL stop until the recovery after %s, at most %s in all"
-                        .formatted(seconds(healed.held()), seconds(healed.most()));
+                        .formatted(seconds(until.held()), seconds(until.most()));
             case Promotion promotion ->
                 "no writes until the promotion, ordered after %s, and for at most %s from that order on"
                         .formatted(

@@ -29,7 +29,7 @@ final class StatePermissions {
     private static final int STICKY = 01000;
 
     /** The names that Muster creates in a state directory, with suffixes such as {@code .new} and {@code .lock}. */
-    private static final Pattern OURS = Pattern.compile(
+    private static final Pattern OWN_FILES = Pattern.compile(
             "(lab(-k3s)?|runs|exams|history|comparisons|reconciliations|recoveries|ledger|drill|site-lock|workloads|halted|sites|ssh)(\\..*)?");
 
     private final Path directory;
@@ -101,7 +101,7 @@ final class StatePermissions {
     }
 
     private static boolean isOurs(Path entry) {
-        return OURS.matcher(name(entry)).matches();
+        return OWN_FILES.matcher(name(entry)).matches();
     }
 
     private static String name(Path entry) {

@@ -11,11 +11,11 @@ package muster.engine.history;
  * @param term the number that increases with each new leader: "term", "timeline"
  * @param leads the verb of the leader, before the term: "leads in", "is the primary on"
  * @param behind the unit of replication lag: "entries", "bytes"
- * @param disowned the name of the phase that ends when no member reports the old leader any more
+ * @param leaderLost the name of the phase that ends when no member reports the old leader any more
  * @param agreed the name of the phase that ends when the members agree on the new leader
- * @param successions the heading of the section about leader changes: "Elections and terms"
+ * @param leaderChangesTitle the heading of the section about leader changes: "Elections and terms"
  * @param stopped the consequence of the write outage: "nothing could be written"
- * @param came how a new leader got its role, with a placeholder for its name: "The members elected %s by themselves"
+ * @param leaderOrigin how a new leader got its role, with a placeholder for its name: "The members elected %s by themselves"
  */
 public record Terminology(
         String member,
@@ -26,11 +26,11 @@ public record Terminology(
         String term,
         String leads,
         String behind,
-        String disowned,
+        String leaderLost,
         String agreed,
-        String successions,
+        String leaderChangesTitle,
         String stopped,
-        String came) {
+        String leaderOrigin) {
 
     private static final Terminology RAFT = new Terminology(
             "member",
@@ -41,7 +41,7 @@ public record Terminology(
             "term",
             "leads in",
             "entries",
-            "old leader disowned",
+            "old leader lost",
             "new leader agreed",
             "Elections and terms",
             "nothing could be written",
@@ -117,8 +117,8 @@ public record Terminology(
     }
 
     /** Describes how a new leader got its role. */
-    public String came(String name) {
-        return came.formatted(name);
+    public String leaderOrigin(String name) {
+        return leaderOrigin.formatted(name);
     }
 
     /** Returns the store's term for a role. */

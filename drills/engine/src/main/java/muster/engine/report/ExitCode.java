@@ -13,8 +13,8 @@ final class ExitCode {
 
     private ExitCode() {}
 
-    static int of(Evidence evidence, List<Findings.Judged> verdicts, List<String> unhealed) {
-        if (!unhealed.isEmpty()) {
+    static int of(Evidence evidence, List<Findings.Judged> verdicts, List<String> unrecovered) {
+        if (!unrecovered.isEmpty()) {
             return 4;
         }
         List<Event.Interrupted> interrupted = evidence.events(Event.Interrupted.class);

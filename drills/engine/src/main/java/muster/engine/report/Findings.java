@@ -2,7 +2,7 @@ package muster.engine.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
-import muster.engine.check.Counts;
+import muster.engine.check.CheckFigures;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFacts;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param endNanos the end of the run
  * @param fault the time with an open fault; null if there was none. For {@code observe} it is inferred
  * @param verdicts the verdicts on the drill's expectations, followed by those on the checks that apply to every run
- * @param phases injected, first failed call, old leader disowned, new leader agreed, first acknowledged write, full redundancy
+ * @param phases injected, first failed call, old leader lost, new leader agreed, first acknowledged write, full redundancy
  * @param gaps the gaps without acknowledgements: all writes first, then all reads, then the writes of each endpoint and each client
  * @param longestCall the call whose client waited longest
  * @param accounts the accounting of every write
@@ -82,7 +82,7 @@ public record Findings(
             String allows,
             String why,
             List<String> witness,
-            @Nullable Counts counts) {}
+            @Nullable CheckFigures counts) {}
 
     /**
      * One phase of a failover.

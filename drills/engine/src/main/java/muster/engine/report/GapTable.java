@@ -84,10 +84,10 @@ final class GapTable {
         }
         Gap gap = found.get();
         return new Findings.Gap(
-                of, kind, gap.attempts(), gap.window(), gap.leastNanos(), gap.mostNanos(), doubt(calls.size(), gap));
+                of, kind, gap.attempts(), gap.window(), gap.leastNanos(), gap.mostNanos(), caveat(calls.size(), gap));
     }
 
-    private static @org.jspecify.annotations.Nullable String doubt(int calls, Gap gap) {
+    private static @org.jspecify.annotations.Nullable String caveat(int calls, Gap gap) {
         if (gap.open()) {
             return "%s: it lasted more than %s".formatted(Findings.Gap.NOT_OVER, Quantities.length(gap.leastNanos()));
         }

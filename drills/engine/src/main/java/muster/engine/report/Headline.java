@@ -64,7 +64,7 @@ final class Headline {
 
     private static String cost(Evidence evidence, Outage outage, Gap gap) {
         if (!outage.noticeable()) {
-            return "Writes went on (longest pause %s)".formatted(Quantities.length(gap.mostNanos()));
+            return "Writes continued (longest pause %s)".formatted(Quantities.length(gap.mostNanos()));
         }
         if (gap.open()) {
             return "Writes stopped at %s and had not returned %s later, when the load ended"

@@ -66,7 +66,7 @@ final class LeaderChange {
     }
 
     /** Returns when the last member stopped reporting a leader in its term. Empty if a member reported it in its last status sample. */
-    Optional<Interval> disowned(LeadershipView.AgreedLeader leader) {
+    Optional<Interval> leaderLost(LeadershipView.AgreedLeader leader) {
         long from = Long.MIN_VALUE;
         long to = Long.MIN_VALUE;
         for (List<StatusSample> list : samples.values()) {

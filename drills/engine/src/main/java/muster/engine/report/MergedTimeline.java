@@ -41,13 +41,13 @@ final class MergedTimeline {
         if (evidence.secondary().isEmpty()) {
             return List.of();
         }
-        MergedTimeline story = new MergedTimeline(evidence, zeroNanos);
-        story.faults();
-        story.journal();
-        story.store(evidence);
-        evidence.secondary().forEach(story::store);
-        story.moments.sort(Comparator.comparingLong(moment -> moment.at().toNanos()));
-        return List.copyOf(story.moments);
+        MergedTimeline merged = new MergedTimeline(evidence, zeroNanos);
+        merged.faults();
+        merged.journal();
+        merged.store(evidence);
+        evidence.secondary().forEach(merged::store);
+        merged.moments.sort(Comparator.comparingLong(moment -> moment.at().toNanos()));
+        return List.copyOf(merged.moments);
     }
 
     private void faults() {
@@ -63,7 +63,7 @@ final class MergedTimeline {
                         fault.injected().fromNanos(),
                         node,
                         "%s begins, with %s on it".formatted(fault.fault(), fault.member()));
-                lastWord(fault, Objects.requireNonNull(fault.injected()));
+                addLastWrite(fault, Objects.requireNonNull(fault.injected()));
             }
             if (fault.recovered() != null) {
                 at(fault.recovered().fromNanos(), node, "%s is to be undone".formatted(fault.fault()));
@@ -73,13 +73,13 @@ final class MergedTimeline {
     }
 
     /** Adds the last write that a member with a fault acknowledged before its recovery. */
-    private void lastWord(Evidence.FaultRecord fault, Interval injected) {
-        long healed =
+    private void addLastWrite(Evidence.FaultRecord fault, Interval injected) {
+        long recoveredNanos =
                 fault.recovered() == null ? Long.MAX_VALUE : fault.recovered().fromNanos();
         OperationList calls = evidence.calls();
         OperationList held = calls.where(index -> calls.mutates(index)
                 && calls.sentNanos(index) >= injected.toNanos()
-                && calls.returnNanos(index) < healed);
+                && calls.returnNanos(index) < recoveredNanos);
         OperationList unsorted = held.where(index -> fault.member().equals(respondingMember(held.get(index))));
         OperationList acknowledgedWrites = unsorted.sorted(unsorted::returnNanos);
         if (!acknowledgedWrites.isEmpty()) {

@@ -35,9 +35,9 @@ record Outage(long writes, Optional<Gap> gap, Duration jitter) {
         if (known.open()) {
             return "more than " + Quantities.length(known.leastNanos());
         }
-        long doubt = known.mostNanos() - known.leastNanos();
-        return doubt * 10 <= known.mostNanos()
-                ? Quantities.length(known.leastNanos() + doubt / 2)
+        long uncertainty = known.mostNanos() - known.leastNanos();
+        return uncertainty * 10 <= known.mostNanos()
+                ? Quantities.length(known.leastNanos() + uncertainty / 2)
                 : "%s to %s".formatted(Quantities.length(known.leastNanos()), Quantities.length(known.mostNanos()));
     }
 }

@@ -106,7 +106,7 @@ final class Phases {
         Optional<LeadershipView.AgreedLeader> old = leaderChange.before();
         if (old.isEmpty()) {
             String why = "undecided: there was no one %s before the fault".formatted(terms.leader());
-            notReached(terms.disowned(), why);
+            notReached(terms.leaderLost(), why);
             notReached(terms.agreed(), why);
             return;
         }
@@ -116,18 +116,18 @@ final class Phases {
         if (next.isEmpty() && !hit) {
             String why = "does not apply: %s led before and after"
                     .formatted(old.get().leader());
-            notReached(terms.disowned(), why);
+            notReached(terms.leaderLost(), why);
             notReached(terms.agreed(), why);
             return;
         }
-        Optional<Interval> disowned = leaderChange.disowned(old.get());
+        Optional<Interval> leaderLost = leaderChange.leaderLost(old.get());
         String leader = "%s in %s %d"
                 .formatted(old.get().leader(), terms.term(), old.get().term());
-        if (disowned.isPresent()) {
-            reached(terms.disowned(), disowned.get(), "no %s named %s any more".formatted(terms.member(), leader));
+        if (leaderLost.isPresent()) {
+            reached(terms.leaderLost(), leaderLost.get(), "no %s named %s any more".formatted(terms.member(), leader));
         } else {
             notReached(
-                    terms.disowned(),
+                    terms.leaderLost(),
                     "undecided: a %s named %s until it was last asked".formatted(terms.member(), leader));
         }
         if (next.isPresent()) {
@@ -140,7 +140,7 @@ final class Phases {
     private String successor(LeaderChange.Successor next) {
         return Promotions.elects(evidence)
                 ? "a majority named %s in %s %d".formatted(next.leader(), terms.term(), next.term())
-                : "%s said that it is out of recovery, on timeline %d".formatted(next.leader(), next.term());
+                : "%s reported that it is out of recovery, on timeline %d".formatted(next.leader(), next.term());
     }
 
     /**
@@ -165,7 +165,7 @@ final class Phases {
         }
         Gap gap = outage.gap().get();
         if (!ofTheFault(gap) || (!outage.noticeable() && !touched(gap))) {
-            notReached(name, "does not apply: writes went on");
+            notReached(name, "does not apply: writes continued");
             return;
         }
         if (gap.open()) {

@@ -25,10 +25,10 @@ final class PredictionComparison {
             case Prediction.NoGap none -> within(gap, none.most(), "as predicted: no time without writes");
             case Prediction.OneElection election -> fits(election, gap);
             case Prediction.Handover handover -> within(gap, handover.most(), "within what was predicted");
-            case Prediction.UntilHealed healed ->
-                shorter(gap, healed.held())
+            case Prediction.UntilRecovery until ->
+                shorter(gap, until.held())
                         ? "shorter than predicted"
-                        : within(gap, healed.most(), "within what was predicted");
+                        : within(gap, until.most(), "within what was predicted");
             case Prediction.LeaseTaken lease ->
                 shorter(gap, lease.least())
                         ? "shorter than predicted"
@@ -62,6 +62,6 @@ final class PredictionComparison {
         if (gap.leastNanos() > limit.toNanos()) {
             return "longer than predicted";
         }
-        return gap.open() || gap.mostNanos() > limit.toNanos() ? "cannot be told" : fits;
+        return gap.open() || gap.mostNanos() > limit.toNanos() ? "cannot be determined" : fits;
     }
 }

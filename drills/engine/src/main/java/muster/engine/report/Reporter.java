@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import muster.engine.check.Check;
+import muster.engine.check.DurationLimit;
 import muster.engine.check.FaultEffective;
-import muster.engine.check.Limit;
 import muster.engine.check.Quantities;
 import muster.engine.check.RedundancyReturns;
 import muster.engine.check.SecondaryLostWrites;
@@ -46,12 +46,12 @@ public final class Reporter {
                 evidence.faultWindow().or(() -> InferredFault.of(evidence).map(InferredFault::window));
         WriteAccounting accounts = WriteAccounting.of(evidence);
         Outage outage = Outage.of(evidence);
-        List<String> unhealed = UnrecoveredFaults.remedies(evidence, closedFaults);
+        List<String> unrecovered = UnrecoveredFaults.remedies(evidence, closedFaults);
         Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.workload(), evidence);
         String headline = Headline.of(evidence, verdicts, outage, accounts);
         Findings findings = new Findings(
                 Findings.SCHEMA,
-                ExitCode.of(evidence, verdicts, unhealed),
+                ExitCode.of(evidence, verdicts, unrecovered),
                 throughput.map(measured -> headline + " " + measured.sentence()).orElse(headline),
                 evidence.facts(),
                 fault.map(Interval::fromNanos).orElse(0L),
@@ -68,10 +68,10 @@ public final class Reporter {
                 MemberLanes.of(evidence),
                 TrafficTable.of(evidence),
                 throughput.orElse(null),
-                Rounds.of(evidence, accounts),
+                PromotionTable.of(evidence, accounts),
                 SecondaryResults.of(evidence),
                 MergedTimeline.of(evidence, fault.map(Interval::fromNanos).orElse(0L)),
-                unhealed,
+                unrecovered,
                 evidence.doubts());
         return new Report(drill, evidence, findings);
     }
@@ -121,7 +121,7 @@ public final class Reporter {
 
     /** Describes what a check allows in this run. A predicted limit is given as its actual duration. */
     private static String allows(Check check, Evidence evidence) {
-        if (check instanceof WriteGap(Limit.Predicted predicted)) {
+        if (check instanceof WriteGap(DurationLimit.Predicted predicted)) {
             return "at most %s, as predicted".formatted(Quantities.length(predicted.in(evidence)));
         }
         return check.allows();

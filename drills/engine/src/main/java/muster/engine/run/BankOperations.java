@@ -17,22 +17,26 @@ final class BankOperations implements OperationGenerator {
 
     @Override
     public Call next(long id, int client, SplittableRandom random) {
-        int dice = random.nextInt(100);
-        if (dice < workload.readsPercent()) {
-            return new Call(id, Operation.Kind.SNAPSHOT, Call.BOOK, null, null);
+        int percentile = random.nextInt(100);
+        if (percentile < workload.readsPercent()) {
+            return new Call(id, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null);
         }
-        if (dice < workload.readsPercent() + workload.localReadsPercent()) {
+        if (percentile < workload.readsPercent() + workload.localReadsPercent()) {
             return local(id, random);
         }
         int from = random.nextInt(workload.keys());
         int to = (from + 1 + random.nextInt(workload.keys() - 1)) % workload.keys();
         return new Call(
-                id, Operation.Kind.TRANSFER, Call.BOOK, new Transfer("a" + from, "a" + to, id + 1).text(), null);
+                id,
+                Operation.Kind.TRANSFER,
+                Call.ALL_ACCOUNTS,
+                new Transfer("a" + from, "a" + to, id + 1).text(),
+                null);
     }
 
     @Override
     public Call local(long id, SplittableRandom random) {
-        return new Call(id, Operation.Kind.LOCAL_SNAPSHOT, Call.BOOK, null, null);
+        return new Call(id, Operation.Kind.LOCAL_SNAPSHOT, Call.ALL_ACCOUNTS, null, null);
     }
 
     @Override

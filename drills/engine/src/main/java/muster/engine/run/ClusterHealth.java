@@ -32,7 +32,7 @@ public final class ClusterHealth {
         }
         return switch (view.leadership()) {
             case LeadershipView.AgreedLeader agreed -> strays(view, agreed, terms);
-            case LeadershipView.NoLeader nobody -> Optional.of("no %s: %s".formatted(terms.leader(), nobody.why()));
+            case LeadershipView.NoLeader noLeader -> Optional.of("no %s: %s".formatted(terms.leader(), noLeader.why()));
             case LeadershipView.ConflictingLeaders disagreement ->
                 Optional.of("the %ss disagree about the %s: %s"
                         .formatted(terms.member(), terms.leader(), disagreement.claims()));

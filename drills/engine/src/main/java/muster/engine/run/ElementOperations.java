@@ -22,11 +22,11 @@ final class ElementOperations implements OperationGenerator {
 
     @Override
     public Call next(long id, int client, SplittableRandom random) {
-        int dice = random.nextInt(100);
-        if (dice < workload.readsPercent()) {
+        int percentile = random.nextInt(100);
+        if (percentile < workload.readsPercent()) {
             return new Call(id, Operation.Kind.READ, recent(random), null, null);
         }
-        if (dice < workload.readsPercent() + workload.localReadsPercent()) {
+        if (percentile < workload.readsPercent() + workload.localReadsPercent()) {
             return new Call(id, Operation.Kind.LOCAL_READ, latest.keyOr(client, recent(random), random), null, null);
         }
         recent.set((int) (inserted.getAndIncrement() % workload.keys()), id);

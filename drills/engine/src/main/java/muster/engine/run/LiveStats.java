@@ -89,7 +89,7 @@ public final class LiveStats {
         }
     }
 
-    void saw(StatusSample sample) {
+    void recordSample(StatusSample sample) {
         latest.put(sample.member(), sample);
     }
 

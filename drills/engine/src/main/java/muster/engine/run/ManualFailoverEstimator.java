@@ -62,17 +62,17 @@ final class ManualFailoverEstimator {
     /**
      * Estimates the impact of faults that are open at the same time.
      *
-     * @param bout the faults, outermost first
+     * @param faultGroup the faults, outermost first
      * @param more true if the drill has other faults besides these
      */
-    Planner.ImpactEstimate predict(List<Step.Inject> bout, boolean more) {
-        Optional<Duration> promoted = promotion(bout.getFirst().steps());
-        Optional<Step.Inject> taking = bout.stream()
+    Planner.ImpactEstimate predict(List<Step.Inject> faultGroup, boolean more) {
+        Optional<Duration> promoted = promotion(faultGroup.getFirst().steps());
+        Optional<Step.Inject> taking = faultGroup.stream()
                 .filter(inject -> inject.fault().stopsWrites() && hits(inject))
                 .findFirst();
         String whole = "%d servers, no automatic failover; this ".formatted(servers.size());
         String turn = more ? ", one after the other" : "";
-        if (bout.stream().anyMatch(inject -> inject.fault() instanceof RequestedSwitchover && hits(inject))) {
+        if (faultGroup.stream().anyMatch(inject -> inject.fault() instanceof RequestedSwitchover && hits(inject))) {
             return new Planner.ImpactEstimate(
                     "%d servers, their manager promotes a standby; this requests a switchover from %s%s"
                             .formatted(servers.size(), primary, turn),
@@ -82,12 +82,12 @@ final class ManualFailoverEstimator {
         if (taking.isPresent()) {
             return withoutPrimary(taking.get(), whole, turn);
         }
-        if (waits(bout)) {
-            Duration held = inner(bout).length();
+        if (waits(faultGroup)) {
+            Duration held = inner(faultGroup).length();
             return new Planner.ImpactEstimate(
                     whole + "takes the synchronous standby: writes WILL wait until it is back" + turn,
                     true,
-                    new Prediction.UntilHealed(held, held.plus(RESTART)));
+                    new Prediction.UntilRecovery(held, held.plus(RESTART)));
         }
         if (promoted.isPresent()) {
             return new Planner.ImpactEstimate(
@@ -96,7 +96,7 @@ final class ManualFailoverEstimator {
                     true,
                     new Prediction.Handover(PROMOTION));
         }
-        Duration slower = bout.stream()
+        Duration slower = faultGroup.stream()
                 .map(inject -> inject.fault().addedLatency())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
@@ -114,7 +114,7 @@ final class ManualFailoverEstimator {
             return new Planner.ImpactEstimate(
                     "%s until it is back%s".formatted(takes, turn),
                     true,
-                    new Prediction.UntilHealed(
+                    new Prediction.UntilRecovery(
                             taking.length(), taking.length().plus(RESTART).plus(dying)));
         }
         Duration ordered = promoted.get();
@@ -140,24 +140,24 @@ final class ManualFailoverEstimator {
     }
 
     /** True if commits wait for a synchronous standby while every standby is down. */
-    private boolean waits(List<Step.Inject> bout) {
-        boolean asked = bout.stream()
+    private boolean waits(List<Step.Inject> faultGroup) {
+        boolean asked = faultGroup.stream()
                 .anyMatch(inject -> inject.fault() instanceof ChangedSettings settings
                         && !settings.synchronousStandbys().isEmpty()
                         && hits(inject));
         List<Member> away = new ArrayList<>();
-        bout.stream()
+        faultGroup.stream()
                 .filter(inject -> inject.fault().takesVoter())
                 .forEach(inject -> away.addAll(new TargetResolver(servers).resolve(inject.target(), view)));
         return asked && away.stream().distinct().count() >= servers.size() - 1L;
     }
 
     /** Returns the innermost fault that takes a server down. */
-    private static Step.Inject inner(List<Step.Inject> bout) {
-        return bout.stream()
+    private static Step.Inject inner(List<Step.Inject> faultGroup) {
+        return faultGroup.stream()
                 .filter(inject -> inject.fault().takesVoter())
                 .reduce((outer, inner) -> inner)
-                .orElse(bout.getFirst());
+                .orElse(faultGroup.getFirst());
     }
 
     /** Returns the time from the start of a timeline to its first promotion; empty if it has none. */

@@ -48,9 +48,9 @@ public final class Planner {
      * @throws UserException if the cluster is not healthy, the drill names an unknown member, or the site does not support a fault
      */
     public Plan plan(Drill drill, LeadershipView view) {
-        List<List<Step.Inject>> bouts = bouts(drill.timeline());
+        List<List<Step.Inject>> faultGroups = faultGroups(drill.timeline());
         List<Action> actions = actions(drill.timeline());
-        if (bouts.isEmpty() && actions.isEmpty()) {
+        if (faultGroups.isEmpty() && actions.isEmpty()) {
             return plan(
                     drill,
                     "",
@@ -63,18 +63,18 @@ public final class Planner {
         List<Plan.PlannedFault> faults = new ArrayList<>();
         List<Plan.PlannedAction> plannedActions = new PlannedActions(site, view).of(drill.timeline());
         List<ImpactEstimate> verdicts = new ArrayList<>();
-        for (List<Step.Inject> bout : bouts) {
+        for (List<Step.Inject> faultGroup : faultGroups) {
             Set<String> taken = new LinkedHashSet<>();
-            for (Step.Inject inject : bout) {
+            for (Step.Inject inject : faultGroup) {
                 nodeFault(inject, view, faults, taken);
             }
             verdicts.add(
                     site.timers() == null
                             ? new ManualFailoverEstimator(site.members(), view, leader.leader())
-                                    .predict(bout, bouts.size() > 1)
-                            : predict(drill, bout, taken, view, bouts.size()));
+                                    .predict(faultGroup, faultGroups.size() > 1)
+                            : predict(drill, faultGroup, taken, view, faultGroups.size()));
         }
-        if (bouts.isEmpty()) {
+        if (faultGroups.isEmpty()) {
             verdicts.add(estimateWithoutFaults(actions));
         }
         String leads = terms.leaderTerm(leader.leader(), leader.term());
@@ -198,8 +198,8 @@ public final class Planner {
     }
 
     private ImpactEstimate predict(
-            Drill drill, List<Step.Inject> bout, Set<String> taken, LeadershipView view, int bouts) {
-        Step.Inject first = bout.getFirst();
+            Drill drill, List<Step.Inject> faultGroup, Set<String> taken, LeadershipView view, int faultGroups) {
+        Step.Inject first = faultGroup.getFirst();
         String leader = ((LeadershipView.AgreedLeader) view.leadership()).leader();
         Quorum whole = new Quorum(site.members().size(), site.members().size());
         Quorum left = new Quorum(whole.voters(), whole.voters() - taken.size());
@@ -211,20 +211,22 @@ public final class Planner {
                         whole.needed(),
                         whole.tolerates(),
                         taken.size(),
-                        bouts > 1 ? " at a time" : "",
+                        faultGroups > 1 ? " at a time" : "",
                         first.fault() instanceof QuotaFull ? " and fills every member's database" : "",
                         recovers ? ", until the drill has recovered what is left" : "");
         boolean leased = Terminology.of(drill.store()).leased();
         Prediction prediction = !left.held() || first.fault() instanceof QuotaFull
                 ? untilRecovered(first)
-                : leased && taken.contains(leader) ? new Prediction.LeaseTaken(timers()) : cost(bout, leader, view);
-        return new ImpactEstimate(arithmetic, prediction instanceof Prediction.UntilHealed, prediction);
+                : leased && taken.contains(leader)
+                        ? new Prediction.LeaseTaken(timers())
+                        : cost(faultGroup, leader, view);
+        return new ImpactEstimate(arithmetic, prediction instanceof Prediction.UntilRecovery, prediction);
     }
 
     /** Returns the cost of faults that leave a majority: the highest cost of a single one. */
-    private Prediction cost(List<Step.Inject> bout, String leader, LeadershipView view) {
+    private Prediction cost(List<Step.Inject> faultGroup, String leader, LeadershipView view) {
         TargetResolver targets = new TargetResolver(site.members());
-        return bout.stream()
+        return faultGroup.stream()
                 .map(inject -> {
                     boolean leads = targets.resolve(inject.target(), view).stream()
                             .anyMatch(member -> member.name().equals(leader));
@@ -237,7 +239,7 @@ public final class Planner {
     private Prediction untilRecovered(Step.Inject inject) {
         Duration most =
                 inject.length().plus(timers().election().multipliedBy(4)).plus(RESTART);
-        return new Prediction.UntilHealed(inject.length(), most);
+        return new Prediction.UntilRecovery(inject.length(), most);
     }
 
     private Timers timers() {
@@ -260,20 +262,20 @@ public final class Planner {
     }
 
     /** Groups the faults of a timeline. Each group has the faults that are open at the same time, outermost first. */
-    private static List<List<Step.Inject>> bouts(List<Step> steps) {
-        List<List<Step.Inject>> bouts = new ArrayList<>();
+    private static List<List<Step.Inject>> faultGroups(List<Step> steps) {
+        List<List<Step.Inject>> faultGroups = new ArrayList<>();
         for (Step step : steps) {
             switch (step) {
                 case Step.Inject inject -> {
-                    List<Step.Inject> bout = new ArrayList<>(List.of(inject));
-                    bouts(inject.steps()).forEach(bout::addAll);
-                    bouts.add(bout);
+                    List<Step.Inject> faultGroup = new ArrayList<>(List.of(inject));
+                    faultGroups(inject.steps()).forEach(faultGroup::addAll);
+                    faultGroups.add(faultGroup);
                 }
                 case Step.Steady steady -> {}
                 case Step.Perform action -> {}
                 case Step.AwaitRedundancy await -> {}
             }
         }
-        return bouts;
+        return faultGroups;
     }
 }

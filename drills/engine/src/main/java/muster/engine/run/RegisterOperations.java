@@ -23,8 +23,8 @@ final class RegisterOperations implements OperationGenerator {
     @Override
     public Call next(long id, int client, SplittableRandom random) {
         String key = key(random);
-        int dice = random.nextInt(100);
-        int local = dice - workload.readsPercent();
+        int percentile = random.nextInt(100);
+        int local = percentile - workload.readsPercent();
         int swap = local - workload.localReadsPercent();
         if (local < 0) {
             return new Call(id, Operation.Kind.READ, key, null, null);

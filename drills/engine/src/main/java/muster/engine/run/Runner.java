@@ -378,7 +378,7 @@ public final class Runner {
     }
 
     private UserException unwritable(RunFolder folder, String run, @Nullable IOException cause) {
-        String trouble = "the evidence in %s cannot be written: %s"
+        String problem = "the evidence in %s cannot be written: %s"
                 .formatted(folder.path(), cause == null ? "unknown" : cause.getMessage());
         String left = Ledger.openIn(state.ledger()).stream()
                 .filter(intent -> intent.run().equals(run))
@@ -386,11 +386,11 @@ public final class Runner {
                 .collect(Collectors.joining(", "));
         return left.isEmpty()
                 ? new UserException(
-                        ErrorMessage.of("drill-aborted", "%s; all faults are recovered", trouble),
+                        ErrorMessage.of("drill-aborted", "%s; all faults are recovered", problem),
                         "free space there, or name another folder in MUSTER_STATE_HOME",
                         cause)
                 : UserException.unrecovered(
-                        ErrorMessage.of("recovery-not-verified", "%s; the recovery is not verified: %s", trouble, left),
+                        ErrorMessage.of("recovery-not-verified", "%s; the recovery is not verified: %s", problem, left),
                         "muster heal",
                         cause);
     }

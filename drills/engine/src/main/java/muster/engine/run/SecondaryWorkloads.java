@@ -51,7 +51,7 @@ final class SecondaryWorkloads implements AutoCloseable {
 
     void drain() {
         all.forEach(SecondaryWorkload::drain);
-        stopLooking();
+        stopPolling();
     }
 
     void settle(Duration limit) throws IOException, InterruptedException {
@@ -63,21 +63,21 @@ final class SecondaryWorkloads implements AutoCloseable {
     /** Closes each store's workload, even if closing another one fails. */
     @Override
     public void close() throws IOException {
-        stopLooking();
-        IOException trouble = null;
+        stopPolling();
+        IOException failure = null;
         for (SecondaryWorkload secondary : all) {
             try {
                 secondary.close();
             } catch (IOException e) {
-                trouble = e;
+                failure = e;
             }
         }
-        if (trouble != null) {
-            throw trouble;
+        if (failure != null) {
+            throw failure;
         }
     }
 
-    private void stopLooking() {
+    private void stopPolling() {
         ClusterStatePoller around = statePoller.getAndSet(null);
         if (around != null) {
             around.close();

@@ -83,7 +83,7 @@ final class StatusPoller implements AutoCloseable {
                 if (closing) {
                     return;
                 }
-                liveStats.saw(sample);
+                liveStats.recordSample(sample);
                 file.add(Codec.write(sample));
                 due = Math.max(due + period.toNanos(), clock.getAsLong());
                 Thread.sleep(Duration.ofNanos(Math.max(0, due - clock.getAsLong())));

@@ -168,7 +168,7 @@ final class StepRunner {
             long until = now() + inject.holds().toNanos();
             hit.push(members.getFirst());
             play(inject.steps(), 1, place + ".");
-            if (!inject.overtaken()) {
+            if (!inject.superseded()) {
                 pauseUnlessFinished(until);
             }
         } finally {
@@ -244,16 +244,16 @@ final class StepRunner {
     }
 
     private static void closeAll(Deque<Injection> open) {
-        RuntimeException trouble = null;
+        RuntimeException failure = null;
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
             } catch (RuntimeException e) {
-                trouble = e;
+                failure = e;
             }
         }
-        if (trouble != null) {
-            throw trouble;
+        if (failure != null) {
+            throw failure;
         }
     }
 
@@ -266,7 +266,7 @@ final class StepRunner {
         long limit = now() + await.within().toNanos();
         long lastMissing = now();
         while (true) {
-            long looked = now();
+            long polledNanos = now();
             Redundancy.State state = redundancy.judge(liveStats.view());
             if (state.full()) {
                 note(new Event.RedundancyReached(new Interval(lastMissing, now()), state.text()));
@@ -278,7 +278,7 @@ final class StepRunner {
                 note(new Event.StepEnded(place, "not reached: " + state.text()));
                 return;
             }
-            lastMissing = looked;
+            lastMissing = polledNanos;
             pauseUntil(now() + StatusPoller.PERIOD.toNanos());
         }
     }

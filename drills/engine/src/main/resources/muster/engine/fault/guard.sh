@@ -101,7 +101,7 @@ open_lock() {
 
 # Takes the lock that serializes injections, actions, recoveries and acquire. Scripts run with descriptor 9 closed; otherwise a background
 # process that they leave behind would hold this lock.
-enter_gate() {
+lock_node() {
     open_lock 9 "$here/gate"
     flock -w 40 9 || refuse "the node is busy with another injection or heal"
 }
@@ -112,7 +112,7 @@ enter_lease() {
     flock -w 5 7 || refuse "the node's lease is being changed by another"
 }
 
-heed_halt() {
+require_not_halted() {
     why=$(text_of "$here/halted")
     if [ -n "$why" ]; then
         echo "drills are halted here: $why" >&2
@@ -175,7 +175,7 @@ require_armed() {
 }
 
 # Retries recovery until the node is clean or the fault is disarmed. Discards the recovery script's output: writing it to a full disk would fail.
-heal_by_itself() {
+recover_unattended() {
     open_lock 9 "$here/gate"
     flock 9
     # Another drill may have locked the node since and injected the same fault.
@@ -235,8 +235,8 @@ esac
 
 case $verb in
     acquire)
-        enter_gate
-        heed_halt
+        lock_node
+        require_not_halted
         if lease_runs; then
             seconds_until "$until"
             refuse "another drill runs here: $who, since $(((now - since) / 100)) s, until in $left s at the latest"
@@ -258,7 +258,7 @@ case $verb in
         ;;
     renew)
         enter_lease
-        heed_halt
+        require_not_halted
         require_lease "$1"
         put "$here/lock" "$1 $boot $since $((now + $2)) $who"
         ;;
@@ -270,8 +270,8 @@ case $verb in
         ;;
     arm)
         harm=$here/harms/$1
-        enter_gate
-        heed_halt
+        lock_node
+        require_not_halted
         require_lease "$2"
         if was_used "$1"; then
             refuse "it was armed or healed before"
@@ -307,21 +307,21 @@ case $verb in
         ;;
     inject)
         harm=$here/harms/$1
-        enter_gate
-        heed_halt
+        lock_node
+        require_not_halted
         require_lease "$2"
         require_armed "$harm"
         timeout --foreground -k 1 20 sh -c "$3" 9>&-
         ;;
     act)
-        enter_gate
-        heed_halt
+        lock_node
+        require_not_halted
         require_lease "$1"
         timeout --foreground -k 1 "$2" sh -c "$3" 9>&-
         ;;
     heal)
         harm=$here/harms/$1
-        enter_gate
+        lock_node
         if [ ! -e "$harm/armed" ]; then
             # Nothing is injected without arming. A late arm or inject command must see that recovery already ran.
             mark_used "$1"
@@ -339,7 +339,7 @@ case $verb in
         ;;
     disarm)
         harm=$here/harms/$1
-        enter_gate
+        lock_node
         # An inject command may still be on its way: only a recovery that held this lock prevents it.
         if is_open "$harm" && [ -e "$harm/injectable" ]; then
             refuse "its recovery has not run, or could not be recorded"
@@ -360,7 +360,7 @@ case $verb in
         flock 8
         while [ -d "$harm" ]; do
             if is_due "$harm"; then
-                heal_by_itself
+                recover_unattended
             else
                 sleep 0.2
             fi
@@ -402,7 +402,7 @@ case $verb in
         ;;
     heal-now)
         harm=$here/harms/$1
-        while [ -d "$harm" ]; do heal_by_itself; done
+        while [ -d "$harm" ]; do recover_unattended; done
         ;;
     resume)
         write_over "$here/halted" '' || refuse "$here/halted cannot be written"

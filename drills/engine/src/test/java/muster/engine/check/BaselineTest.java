@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Timing checks judge only the time after the first fault. They are undecided if the cluster was not steady before it. */
 class BaselineTest {
 
-    private static final Limit HALF_A_SECOND = new Limit.Fixed(Duration.ofMillis(500));
+    private static final DurationLimit HALF_A_SECOND = new DurationLimit.Fixed(Duration.ofMillis(500));
 
     /** m1 is down from 2 s to 4 s. No operation fails because of that. */
     private static EvidenceBuilder follower() {

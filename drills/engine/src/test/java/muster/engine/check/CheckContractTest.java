@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class CheckContractTest {
 
     private static final List<Check> CHECKS = List.of(
-            new WriteGap(new Limit.Predicted()),
-            new WriteGap(new Limit.Fixed(Duration.ofSeconds(3))),
+            new WriteGap(new DurationLimit.Predicted()),
+            new WriteGap(new DurationLimit.Fixed(Duration.ofSeconds(3))),
             new LostWrites(0),
             new LossesSalvaged(),
             new RestoredToSnapshot(),

@@ -39,8 +39,8 @@ class ChecksTest {
                 .stalled(3);
     }
 
-    private static Limit millis(long millis) {
-        return new Limit.Fixed(Duration.ofMillis(millis));
+    private static DurationLimit millis(long millis) {
+        return new DurationLimit.Fixed(Duration.ofMillis(millis));
     }
 
     private static void holds(Check check, Evidence evidence, String measured) {
@@ -63,7 +63,7 @@ class ChecksTest {
     @Test
     void writeGap_holdsWithinLimit() {
         holds(new WriteGap(millis(1_500)), outage().ended(5_100).build(), "1.01 s ± 0.004 s");
-        holds(new WriteGap(new Limit.Predicted()), outage().ended(5_100).build(), "1.01 s ± 0.004 s");
+        holds(new WriteGap(new DurationLimit.Predicted()), outage().ended(5_100).build(), "1.01 s ± 0.004 s");
     }
 
     @Test
@@ -73,9 +73,9 @@ class ChecksTest {
                 outage().ended(5_100).build(),
                 "acknowledged at 0.991 s, the first one after");
         Evidence none = outage().predicts(new Prediction.NoGap()).ended(5_100).build();
-        broken(new WriteGap(new Limit.Predicted()), none, "at 2.001 s");
+        broken(new WriteGap(new DurationLimit.Predicted()), none, "at 2.001 s");
         broken(
-                new WriteGap(new Limit.Predicted()),
+                new WriteGap(new DurationLimit.Predicted()),
                 none,
                 "what was done last before it ended: kill of m1, from 1.000 s on");
     }
@@ -93,14 +93,14 @@ class ChecksTest {
                 .ended(5_100)
                 .build();
         broken(
-                new WriteGap(new Limit.Predicted()),
+                new WriteGap(new DurationLimit.Predicted()),
                 late,
                 "what was done last before it ended: the recovery of kill of m1, from 3.000 s on");
     }
 
     @Test
     void writeGap_isUndecidedWhenErrorRangeIncludesLimit() {
-        undecided(new WriteGap(millis(1_010)), outage().ended(5_100).build(), "cannot be told");
+        undecided(new WriteGap(millis(1_010)), outage().ended(5_100).build(), "cannot be determined");
     }
 
     @Test
@@ -469,7 +469,7 @@ class ChecksTest {
                         .ended(4_000)
                         .build(),
                 "m3 was not asked");
-        undecided(check, pods(1_300).localRead("m1", 4_900, true).ended(5_000).build(), "cannot be told");
+        undecided(check, pods(1_300).localRead("m1", 4_900, true).ended(5_000).build(), "cannot be determined");
     }
 
     /** m1 is isolated from 1 s to 3 s. k2 is written at 0.5 s, and again through m2 at 1.5 s. */

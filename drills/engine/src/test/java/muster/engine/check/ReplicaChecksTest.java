@@ -64,7 +64,7 @@ class ReplicaChecksTest {
         holds(new SessionGuarantees(), ended(faithful()), "0 of 44 reads");
         assertThat(new SessionGuarantees().counts(ended(faithful())))
                 .map(counts -> counts.rows().getFirst())
-                .contains(Counts.row("read-your-writes", "24", "0", "–"));
+                .contains(CheckFigures.row("read-your-writes", "24", "0", "–"));
     }
 
     @Test
@@ -121,9 +121,9 @@ class ReplicaChecksTest {
                 ended(lagging()),
                 "Client 2 read a of x at p2, which b of client 1 had overwritten 99 ms before.");
         assertThat(new StalenessBound(Duration.ZERO).counts(ended(lagging())))
-                .map(Counts::rows)
+                .map(CheckFigures::rows)
                 .hasValueSatisfying(
-                        rows -> assertThat(rows).containsExactly(Counts.row("p2", "10", "10", "99 ms", "99 ms")));
+                        rows -> assertThat(rows).containsExactly(CheckFigures.row("p2", "10", "10", "99 ms", "99 ms")));
     }
 
     @Test
@@ -166,8 +166,8 @@ class ReplicaChecksTest {
                 "All accounts together held 2 in the snapshot of client 1 from p2 at 0.300 s; no single transfer"
                         + " explains it.");
         assertThat(new BankInvariant().counts(ended(bank("a0=2"))))
-                .map(Counts::rows)
-                .hasValueSatisfying(rows -> assertThat(rows).containsExactly(Counts.row("p2", "11", "1")));
+                .map(CheckFigures::rows)
+                .hasValueSatisfying(rows -> assertThat(rows).containsExactly(CheckFigures.row("p2", "11", "1")));
     }
 
     @Test
@@ -194,8 +194,8 @@ class ReplicaChecksTest {
     void elementsPersist_findsLostMissedAndDuplicateElements() {
         Evidence whole = of(elements()).readBack(500, 0, 1, 2).ended(600).build();
         holds(new ElementsPersist(), whole, "2 elements, 0 lost, 0 vanished, 0 duplicated");
-        assertThat(new ElementsPersist().counts(whole).map(Counts::rows).orElseThrow())
-                .contains(Counts.row("recovered: never answered, and there", "1"));
+        assertThat(new ElementsPersist().counts(whole).map(CheckFigures::rows).orElseThrow())
+                .contains(CheckFigures.row("recovered: never answered, and there", "1"));
         broken(
                 new ElementsPersist(),
                 of(elements()).readBack(500, 0).ended(600).build(),

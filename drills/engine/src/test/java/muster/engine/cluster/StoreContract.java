@@ -160,25 +160,25 @@ public abstract class StoreContract {
         if (!keepsAccounts()) {
             for (Operation.Kind kind :
                     List.of(Operation.Kind.TRANSFER, Operation.Kind.SNAPSHOT, Operation.Kind.LOCAL_SNAPSHOT)) {
-                assertThat(call(member, kind, Call.BOOK, kind.mutates() ? transfer : null, null))
+                assertThat(call(member, kind, Call.ALL_ACCOUNTS, kind.mutates() ? transfer : null, null))
                         .isInstanceOfSatisfying(
                                 Outcome.Refused.class,
                                 refused -> assertThat(refused.why()).contains(store().name()));
             }
             return;
         }
-        assertThat(acked(call(member, Operation.Kind.SNAPSHOT, Call.BOOK, null, null))
+        assertThat(acked(call(member, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null))
                         .value())
                 .isNull();
-        assertThat(acked(call(member, Operation.Kind.TRANSFER, Call.BOOK, transfer, null))
+        assertThat(acked(call(member, Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, transfer, null))
                         .value())
                 .isEqualTo(transfer);
         String other = new Transfer("a2", "a0", 9).text();
-        acked(call(members().getLast(), Operation.Kind.TRANSFER, Call.BOOK, other, null));
-        assertThat(acked(call(member, Operation.Kind.SNAPSHOT, Call.BOOK, null, null))
+        acked(call(members().getLast(), Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, other, null));
+        assertThat(acked(call(member, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null))
                         .value())
                 .isEqualTo("a0=2 a1=7 a2=-9");
-        assertThat(acked(call(member, Operation.Kind.LOCAL_SNAPSHOT, Call.BOOK, null, null))
+        assertThat(acked(call(member, Operation.Kind.LOCAL_SNAPSHOT, Call.ALL_ACCOUNTS, null, null))
                         .value())
                 .isEqualTo("a0=2 a1=7 a2=-9");
         assertThat(store().readBack(run, LIMIT))
@@ -189,7 +189,7 @@ public abstract class StoreContract {
     @Test
     void concurrentTransfers_keepSum() throws Exception {
         if (!keepsAccounts()) {
-            assertThat(call(members().getFirst(), Operation.Kind.SNAPSHOT, Call.BOOK, null, null)
+            assertThat(call(members().getFirst(), Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null)
                             .acknowledged())
                     .isFalse();
             return;
@@ -199,8 +199,8 @@ public abstract class StoreContract {
         try (Client client = store().open(run, members().getFirst())) {
             for (int i = 0; i < 300; i++) {
                 String transfer = new Transfer("a" + i % 3, "a" + (i + 1 + i % 2) % 3, i + 1).text();
-                transfers.add(client.send(new Call(i, Operation.Kind.TRANSFER, Call.BOOK, transfer, null)));
-                snapshots.add(client.send(new Call(1_000 + i, Operation.Kind.SNAPSHOT, Call.BOOK, null, null)));
+                transfers.add(client.send(new Call(i, Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, transfer, null)));
+                snapshots.add(client.send(new Call(1_000 + i, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null)));
                 if (i % 8 == 7) {
                     transfers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }

@@ -10,7 +10,7 @@ import muster.engine.history.ClusterException;
  * One drill in the {@link ModelWorld}. Each phase succeeds, fails, succeeds without an answer, takes effect late, or is the last one before a
  * crash. A crashed process does nothing more; another instance models the process that recovers its faults.
  */
-final class ModelDrill implements Protocol.Opener, Protocol.Closer {
+final class ModelDrill implements InjectionProtocol.Opener, InjectionProtocol.Closer {
 
     /** The process has crashed. In a real crash, no {@code finally} block would run either. */
     static final class Crash extends Error {
@@ -83,8 +83,8 @@ final class ModelDrill implements Protocol.Opener, Protocol.Closer {
         this.fates = fates;
     }
 
-    Protocol.Part part() {
-        return new Protocol.Part(this, this);
+    InjectionProtocol.Part part() {
+        return new InjectionProtocol.Part(this, this);
     }
 
     @Override

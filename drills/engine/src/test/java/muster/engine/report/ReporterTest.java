@@ -40,8 +40,8 @@ class ReporterTest {
                 sample.runbook());
     }
 
-    private static final List<Check> EXPECT =
-            List.of(new WriteGap(new muster.engine.check.Limit.Predicted()), new LostWrites(0), new Linearizable());
+    private static final List<Check> EXPECT = List.of(
+            new WriteGap(new muster.engine.check.DurationLimit.Predicted()), new LostWrites(0), new Linearizable());
 
     private static Findings findings(Evidence evidence) {
         List<Step> quiet = List.of(new Step.Steady(Duration.ofSeconds(5)));
@@ -119,7 +119,7 @@ class ReporterTest {
                 .containsExactly(
                         "injected",
                         "first failed call",
-                        "old leader disowned",
+                        "old leader lost",
                         "new leader agreed",
                         "first acknowledged write",
                         "full redundancy");
@@ -158,7 +158,7 @@ class ReporterTest {
                 .build();
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
-                .isEqualTo("Writes went on (longest pause 14 ms); every acknowledged write survived.");
+                .isEqualTo("Writes continued (longest pause 14 ms); every acknowledged write survived.");
         assertThat(findings.exit()).isZero();
         assertThat(findings.prediction().fits()).isEqualTo("as predicted: no time without writes");
     }
@@ -206,7 +206,7 @@ class ReporterTest {
     @Test
     void quorumLoss_isSplitIntoFaultAndTimeAfterIt() {
         Evidence evidence = whole(EvidenceBuilder.members(3)
-                        .predicts(new Prediction.UntilHealed(Duration.ofSeconds(2), Duration.ofSeconds(10)))
+                        .predicts(new Prediction.UntilRecovery(Duration.ofSeconds(2), Duration.ofSeconds(10)))
                         .steadyWrites(0, 1_000, 10)
                         .refusedWrites(1_000, 3_500, 10)
                         .steadyWrites(3_500, 5_000, 10)
@@ -302,7 +302,7 @@ class ReporterTest {
                 .extracting(Findings.Phase::text)
                 .contains(
                         "does not apply: m2 led before and after",
-                        "does not apply: writes went on",
+                        "does not apply: writes continued",
                         "does not apply: no call failed");
     }
 

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import muster.engine.check.DurationLimit;
 import muster.engine.check.Elections;
-import muster.engine.check.Limit;
 import muster.engine.check.Linearizable;
 import muster.engine.check.LostWrites;
 import muster.engine.check.WriteGap;
@@ -69,7 +69,11 @@ public final class SampleEvidence {
                         new Step.Inject(new ProcessKill(), new Target.Leader(), Duration.ofSeconds(15), List.of()),
                         new Step.AwaitRedundancy(Duration.ofSeconds(30)),
                         new Step.Steady(Duration.ofSeconds(5))),
-                List.of(new WriteGap(new Limit.Predicted()), new LostWrites(0), new Linearizable(), new Elections(2)),
+                List.of(
+                        new WriteGap(new DurationLimit.Predicted()),
+                        new LostWrites(0),
+                        new Linearizable(),
+                        new Elections(2)),
                 new Runbook(
                         "Writes time out for a second or two, then go on.",
                         "muster status: who leads, and in which term.",

@@ -54,7 +54,7 @@ class ManualFailoverEstimatorTest {
         Planner.ImpactEstimate verdict = predict(inject(new ProcessPause(), new Target.Leader()));
 
         assertThat(verdict.prediction())
-                .isEqualTo(new Prediction.UntilHealed(Duration.ofSeconds(9), Duration.ofSeconds(13)));
+                .isEqualTo(new Prediction.UntilRecovery(Duration.ofSeconds(9), Duration.ofSeconds(13)));
         assertThat(verdict.exceeds()).isTrue();
     }
 
@@ -100,7 +100,7 @@ class ManualFailoverEstimatorTest {
         Planner.ImpactEstimate verdict =
                 new ManualFailoverEstimator(SERVERS, VIEW, "p1").predict(List.of(settings, kill), false);
 
-        assertThat(verdict.prediction()).isInstanceOf(Prediction.UntilHealed.class);
+        assertThat(verdict.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
         assertThat(verdict.arithmetic()).contains("writes WILL wait until it is back");
     }
 

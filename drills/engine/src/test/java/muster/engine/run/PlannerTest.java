@@ -109,7 +109,7 @@ class PlannerTest {
 
         assertThat(plan.exceeds()).isTrue();
         assertThat(plan.faults()).extracting(Plan.PlannedFault::member).containsExactly("m3", "m1");
-        assertThat(plan.prediction()).isInstanceOf(Prediction.UntilHealed.class);
+        assertThat(plan.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
         assertThat(plan.prediction().describe()).startsWith("writes WILL stop until the recovery after 15.0 s");
     }
 
@@ -209,7 +209,7 @@ class PlannerTest {
         Plan plan = planner.plan(drill(new QuotaFull(), new Target.Follower()), Sights.following("m2", 3));
 
         assertThat(plan.arithmetic()).endsWith("this takes 0 and fills every member's database");
-        assertThat(plan.prediction()).isInstanceOf(Prediction.UntilHealed.class);
+        assertThat(plan.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
         assertThat(plan.exceeds()).isTrue();
     }
 

@@ -9,8 +9,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import muster.engine.check.Check;
+import muster.engine.check.DurationLimit;
 import muster.engine.check.Elections;
-import muster.engine.check.Limit;
 import muster.engine.check.Linearizable;
 import muster.engine.check.LostWrites;
 import muster.engine.check.WriteGap;
@@ -130,8 +130,8 @@ final class Rehearsal {
     }
 
     static Drill drill(Workload workload, List<Step> timeline) {
-        List<Check> expect =
-                List.of(new WriteGap(new Limit.Predicted()), new LostWrites(0), new Linearizable(), new Elections(2));
+        List<Check> expect = List.of(
+                new WriteGap(new DurationLimit.Predicted()), new LostWrites(0), new Linearizable(), new Elections(2));
         return new Drill(
                 "leader-kill",
                 "The leader dies",

@@ -27,6 +27,6 @@ public final class TestPulse {
 
     /** Records a status sample. */
     public void saw(StatusSample sample) {
-        liveStats.saw(sample);
+        liveStats.recordSample(sample);
     }
 }

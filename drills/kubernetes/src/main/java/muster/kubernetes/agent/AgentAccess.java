@@ -20,8 +20,8 @@ import muster.engine.history.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.script.MachineFacts;
 import muster.kubernetes.script.RemoteScript;
-import muster.kubernetes.script.VisitedMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class AgentAccess implements NodeAccess {
 
     private static final int NOT_FOUND = 404;
-    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(5);
 
     private final Kubeconfig kubeconfig;
     private final Supplier<List<URI>> servers;
@@ -91,9 +91,9 @@ public final class AgentAccess implements NodeAccess {
     /** The API server connects to the node itself, so that its name cannot lead to another machine. */
     @Override
     public MachineIdentity machine(String node) throws InterruptedException {
-        return VisitedMachine.parse(run(node, ShellCommand.script(VisitedMachine.QUESTION), QUESTION_LIMIT)
+        return MachineFacts.parse(run(node, ShellCommand.script(MachineFacts.QUERY), QUERY_LIMIT)
                         .out())
-                .map(VisitedMachine::identity)
+                .map(MachineFacts::identity)
                 .orElse(MachineIdentity.UNKNOWN);
     }
 
@@ -162,7 +162,7 @@ public final class AgentAccess implements NodeAccess {
      * Tries each API server until one responds. An error that the operator must fix is thrown immediately, because
      * it would be the same on every server.
      */
-    private <T> T reach(String node, ApiCall<T> way) throws InterruptedException {
+    private <T> T reach(String node, ApiCall<T> apiCall) throws InterruptedException {
         if (!node.matches("[a-z0-9][a-z0-9.-]*")) {
             throw UserException.usage(
                     ErrorMessage.of("invalid-node-name", "\"%s\" is not a valid node name", node), "kubectl get nodes");
@@ -170,7 +170,7 @@ public final class AgentAccess implements NodeAccess {
         ClusterException first = null;
         for (URI server : order()) {
             try {
-                T reached = way.through(clients.computeIfAbsent(server, kubeconfig::client));
+                T reached = apiCall.through(clients.computeIfAbsent(server, kubeconfig::client));
                 answered = server;
                 return reached;
             } catch (KubernetesClientException e) {

@@ -62,7 +62,7 @@ public final class KubernetesStateSource implements ClusterStateSource {
         return switch (ready) {
             case "True" -> "Ready";
             case "False" -> "NotReady";
-            default -> "NotReady (%s)".formatted(ready.isEmpty() ? "never told" : ready);
+            default -> "NotReady (%s)".formatted(ready.isEmpty() ? "never reported" : ready);
         };
     }
 

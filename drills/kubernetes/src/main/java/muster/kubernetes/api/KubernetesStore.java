@@ -106,7 +106,7 @@ public final class KubernetesStore implements Store {
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
-        AnyServer any = any(deadline);
+        ApiFailover any = any(deadline);
         RunNamespace.make(any);
         RegisterMap map = new RegisterMap(run);
         int there =
@@ -127,13 +127,13 @@ public final class KubernetesStore implements Store {
 
     @Override
     public List<RecoveredWrite> readBack(String run, Duration deadline) throws InterruptedException {
-        AnyServer.ServerResponse list = any(deadline).ask("served the read-back", new RegisterMap(run).list());
+        ApiFailover.ServerResponse list = any(deadline).ask("served the read-back", new RegisterMap(run).list());
         return RegisterMap.writes(list.body(), list.server().name());
     }
 
     @Override
     public Removal remove(String run, Duration deadline) throws InterruptedException {
-        AnyServer any = any(deadline);
+        ApiFailover any = any(deadline);
         RegisterMap map = new RegisterMap(run);
         long there =
                 any.ask("listed ConfigMaps", map.list()).body().path("items").size();
@@ -150,8 +150,8 @@ public final class KubernetesStore implements Store {
     }
 
     /** Returns a sender of requests that any API server may answer. */
-    AnyServer any(Duration deadline) {
-        return new AnyServer(access, servers, deadline);
+    ApiFailover any(Duration deadline) {
+        return new ApiFailover(access, servers, deadline);
     }
 
     List<Member> servers() {

@@ -97,7 +97,7 @@ public final class LeaseStore implements Store {
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
-        AnyServer any = api.any(deadline);
+        ApiFailover any = api.any(deadline);
         RunNamespace.make(any);
         int there = work.objects(run).list(any).size();
         if (there > 0) {

@@ -32,7 +32,7 @@ final class LeasedWorkClient implements Client {
     private final LeasedWork work;
     private final RunObjects objects;
     private final ScheduledExecutorService timer;
-    private final PendingCalls underWay = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls();
 
     LeasedWorkClient(Member member, ApiRequests access, LeasedWork work, String run, ScheduledExecutorService timer) {
         this.member = member;
@@ -44,12 +44,12 @@ final class LeasedWorkClient implements Client {
 
     @Override
     public CompletableFuture<Outcome> send(Call call) {
-        return underWay.send(() -> dispatch(call));
+        return inFlight.send(() -> dispatch(call));
     }
 
     @Override
     public void close() {
-        underWay.close();
+        inFlight.close();
     }
 
     private CompletableFuture<Outcome> dispatch(Call call) {
@@ -93,7 +93,7 @@ final class LeasedWorkClient implements Client {
 
     /** A failed poll says nothing about the object, so that the next poll follows. */
     private void ask(Call call, CompletableFuture<Outcome> outcome, Duration pause, long untilNanos) {
-        if (underWay.closed() || System.nanoTime() > untilNanos) {
+        if (inFlight.closed() || System.nanoTime() > untilNanos) {
             outcome.complete(
                     new Outcome.Unknown("made, and its work not done within %d s".formatted(GIVE_UP.toSeconds())));
             return;

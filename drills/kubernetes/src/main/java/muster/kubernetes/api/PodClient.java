@@ -24,7 +24,7 @@ final class PodClient implements Client {
     private final String name;
     private final URI pod;
     private final Duration deadline;
-    private final PendingCalls underWay = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls();
 
     /**
      * Creates the client.
@@ -42,7 +42,7 @@ final class PodClient implements Client {
     @Override
     public CompletableFuture<Outcome> send(Call call) {
         return switch (call.kind()) {
-            case LOCAL_READ -> underWay.send(this::ask);
+            case LOCAL_READ -> inFlight.send(this::ask);
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(new Outcome.Refused("not sent: k3s-pods keeps no accounts"));
             case READ, WRITE, COMPARE_AND_SET, INSERT -> api.send(call);
@@ -62,7 +62,7 @@ final class PodClient implements Client {
 
     @Override
     public void close() {
-        underWay.close();
+        inFlight.close();
         api.close();
     }
 }

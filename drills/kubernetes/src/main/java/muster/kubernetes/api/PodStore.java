@@ -106,7 +106,7 @@ public final class PodStore implements Store {
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
         api.prepare(run, deadline);
-        AnyServer any = api.any(deadline);
+        ApiFailover any = api.any(deadline);
         try {
             for (Member server : api.servers()) {
                 JsonNode node = any.ask("returned a node", ApiRequests.Request.get("/api/v1/nodes/" + server.node()))
@@ -143,7 +143,7 @@ public final class PodStore implements Store {
     @Override
     public Removal remove(String run, Duration deadline) throws InterruptedException {
         ports.remove(run);
-        AnyServer any = api.any(deadline);
+        ApiFailover any = api.any(deadline);
         Removal services = services(run).remove(any);
         Removal pods = pods(run).remove(any);
         Removal registers = api.remove(run, deadline);
@@ -157,7 +157,7 @@ public final class PodStore implements Store {
         web.shutdownNow();
     }
 
-    private void awaitAnswers(String run, int port, AnyServer any) throws InterruptedException {
+    private void awaitAnswers(String run, int port, ApiFailover any) throws InterruptedException {
         List<String> silent = new ArrayList<>();
         do {
             silent.clear();

@@ -22,7 +22,7 @@ final class RegisterClient implements Client {
     private final ApiRequests access;
     private final RegisterMap map;
     private final Duration deadline;
-    private final PendingCalls underWay = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls();
 
     /**
      * Creates the client.
@@ -38,12 +38,12 @@ final class RegisterClient implements Client {
 
     @Override
     public CompletableFuture<Outcome> send(Call call) {
-        return underWay.send(() -> dispatch(call));
+        return inFlight.send(() -> dispatch(call));
     }
 
     @Override
     public void close() {
-        underWay.close();
+        inFlight.close();
     }
 
     private CompletableFuture<Outcome> dispatch(Call call) {
@@ -61,7 +61,7 @@ final class RegisterClient implements Client {
     /** Each further request is sent only if the previous one certainly had no effect. At most one write takes place. */
     private CompletableFuture<Outcome> putOrCreate(Call call, ApiRequests.Reply put) {
         // After this client is closed, the run's registers are deleted and must not be created again.
-        if (underWay.closed() || !ApiResponse.absent(put.status(), put.text())) {
+        if (inFlight.closed() || !ApiResponse.absent(put.status(), put.text())) {
             return CompletableFuture.completedFuture(written(call, put));
         }
         return ask(map.create(call)).thenCompose(create -> {

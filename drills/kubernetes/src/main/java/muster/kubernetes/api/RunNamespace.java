@@ -13,7 +13,7 @@ final class RunNamespace {
     private RunNamespace() {}
 
     /** Creates the namespace if it does not exist. */
-    static void make(AnyServer any) throws InterruptedException {
+    static void make(ApiFailover any) throws InterruptedException {
         int status = any.ask(
                         "read the namespace " + RegisterMap.NAMESPACE,
                         ApiRequests.Request.get("/api/v1/namespaces/" + RegisterMap.NAMESPACE),

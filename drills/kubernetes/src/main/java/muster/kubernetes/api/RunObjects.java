@@ -31,7 +31,7 @@ record RunObjects(String group, String resource, String run) {
     }
 
     /** Returns all of them with a consistent read, through etcd's quorum. */
-    JsonNode list(AnyServer any) throws InterruptedException {
+    JsonNode list(ApiFailover any) throws InterruptedException {
         return any.ask("listed " + resource, ApiRequests.Request.get(path() + selected()))
                 .body()
                 .path("items");
@@ -42,7 +42,7 @@ record RunObjects(String group, String resource, String run) {
      *
      * @throws muster.engine.history.ClusterException if no API server executes the request
      */
-    Store.Removal remove(AnyServer any) throws InterruptedException {
+    Store.Removal remove(ApiFailover any) throws InterruptedException {
         long there = list(any).size();
         if (there == 0) {
             return new Store.Removal(0, 0);

@@ -47,7 +47,7 @@ public record NodeCheckup(
     private static final Duration DEADLINE = Duration.ofSeconds(8);
     private static final int BLOCK = 1024;
 
-    private static final ShellCommand QUESTION = ShellCommand.script("""
+    private static final ShellCommand QUERY = ShellCommand.script("""
             folder=$1
             shift
             echo now $(date +%s)
@@ -75,7 +75,7 @@ public record NodeCheckup(
      */
     public static NodeCheckup of(String node, Shell shell, String data) throws InterruptedException {
         Instant before = Instant.now();
-        Shell.Result result = shell.run(QUESTION.with(data).with(List.copyOf(TOOLS.keySet())), DEADLINE);
+        Shell.Result result = shell.run(QUERY.with(data).with(List.copyOf(TOOLS.keySet())), DEADLINE);
         Instant after = Instant.now();
         Map<String, Long> reported = new TreeMap<>();
         List<String> lacks = new ArrayList<>();

@@ -49,7 +49,7 @@ public final class SiteDoctor {
 
     private void api() {
         ClusterFacts facts = examined.snapshot().api();
-        String text = examined.snapshot().apiWords();
+        String text = examined.snapshot().apiDescription();
         if (facts == null) {
             findings.add(SiteFinding.bad(
                     API,

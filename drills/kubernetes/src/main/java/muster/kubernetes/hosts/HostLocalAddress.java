@@ -13,7 +13,7 @@ public final class HostLocalAddress {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    private static final ShellCommand QUESTION = ShellCommand.script("""
+    private static final ShellCommand QUERY = ShellCommand.script("""
             address=$1 port=$2
             for each in 127.0.0.1 "$address"; do
                 if timeout 1 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$each" "$port" 2>/dev/null; then
@@ -39,7 +39,7 @@ public final class HostLocalAddress {
         if (!address.matches("[0-9a-fA-F.:]+")) {
             throw new IllegalArgumentException(address);
         }
-        Shell.Result result = shell.run(QUESTION.with(address, String.valueOf(port)), DEADLINE);
+        Shell.Result result = shell.run(QUERY.with(address, String.valueOf(port)), DEADLINE);
         return Optional.of(result.out().strip()).filter(found -> !found.isEmpty());
     }
 }

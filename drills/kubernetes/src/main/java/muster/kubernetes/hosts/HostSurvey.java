@@ -39,7 +39,7 @@ public record HostSurvey(
     /** The defaults of etcd (etcd-io/etcd, {@code server/embed/config.go}). */
     private static final Timers ETCD = new Timers(Duration.ofMillis(100), Duration.ofMillis(1000));
 
-    private static final ShellCommand QUESTION = ShellCommand.script("""
+    private static final ShellCommand QUERY = ShellCommand.script("""
             unit=$1 port=$2
             say() { [ -z "$2" ] || printf '%s %s\\n' "$1" "$2"; }
             property() { systemctl show --property="$1" --value "$unit.service"; }
@@ -91,7 +91,7 @@ public record HostSurvey(
         if (!ServerUnit.validName(unit)) {
             throw new IllegalArgumentException(unit);
         }
-        Shell.Result result = shell.run(QUESTION.with(unit, String.valueOf(port)), DEADLINE);
+        Shell.Result result = shell.run(QUERY.with(unit, String.valueOf(port)), DEADLINE);
         Map<String, String> reported = new HashMap<>();
         result.out().lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');

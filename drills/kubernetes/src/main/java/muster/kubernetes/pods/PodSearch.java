@@ -73,10 +73,10 @@ public final class PodSearch {
         return ask(set, client -> ManagerRefusal.find(client, set.namespace(), set.name()));
     }
 
-    private <T> T ask(PodSet set, Function<KubernetesClient, T> question) {
+    private <T> T ask(PodSet set, Function<KubernetesClient, T> request) {
         return api.first(server -> {
             try (KubernetesClient client = api.kubeconfig().client(server)) {
-                return question.apply(client);
+                return request.apply(client);
             } catch (KubernetesClientException e) {
                 throw new ClusterException(ErrorMessage.of("pods-unreadable", "%s", failed(set, server, e)));
             }
@@ -114,7 +114,7 @@ public final class PodSearch {
                 .withName(wanted.name())
                 .get();
         if (set == null || !supervised(set)) {
-            ManagerRefusal.requireNobodyElses(client, wanted.namespace(), wanted.name());
+            ManagerRefusal.requireUnmanaged(client, wanted.namespace(), wanted.name());
         }
         if (set == null) {
             throw new UserException(

@@ -40,7 +40,7 @@ record CloudNativePgStatus(GenericKubernetesResource cluster) {
     /** Describes the status in sentences. */
     ManagerStatus describe() {
         List<String> words = new ArrayList<>();
-        words.add("phase: %s; %s of %s instances ready".formatted(orElse(phase(), "not told"), ready(), wanted()));
+        words.add("phase: %s; %s of %s instances ready".formatted(orElse(phase(), "not reported"), ready(), wanted()));
         LoginSecret login = login();
         if (login == null) {
             words.add(

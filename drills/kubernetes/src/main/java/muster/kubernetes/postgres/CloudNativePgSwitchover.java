@@ -104,7 +104,7 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
             if (sent && handover.to().equals(status.targetPrimary())) {
                 return awaited();
             }
-            requireRest(status);
+            requireStable(status);
             ApiRequests.Reply reply =
                     ask(ApiRequests.Request.patch(path() + "/status", ApiRequests.Body.MERGE_PATCH, patch(cluster)));
             sent = true;
@@ -138,11 +138,11 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
         return done.describe();
     }
 
-    private void requireRest(CloudNativePgStatus status) {
-        boolean rests = CloudNativePgStatus.HEALTHY.equals(status.phase())
+    private void requireStable(CloudNativePgStatus status) {
+        boolean stable = CloudNativePgStatus.HEALTHY.equals(status.phase())
                 && handover.from().equals(status.currentPrimary())
                 && handover.from().equals(status.targetPrimary());
-        if (!rests) {
+        if (!stable) {
             throw new ClusterException(ErrorMessage.of(
                     "switchover-primary-changed",
                     "%s changed since its primary was %s: %s, current primary %s, target primary %s",

@@ -24,7 +24,7 @@ public final class ManagerRefusal {
      * @param name the name of the cluster or of its StatefulSet
      * @throws UserException if a manager controls it; suggests the manager's own command for the same purpose
      */
-    public static void requireNobodyElses(KubernetesClient client, String namespace, String name) {
+    public static void requireUnmanaged(KubernetesClient client, String namespace, String name) {
         find(client, namespace, name).ifPresent(kept -> {
             throw refusal(kept.group());
         });

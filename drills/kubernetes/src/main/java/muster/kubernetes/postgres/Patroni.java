@@ -78,12 +78,14 @@ final class Patroni {
             return ManagerStatus.unread(
                     "Patroni's leader lock of %s is neither in a ConfigMap nor in Endpoints".formatted(scope));
         }
-        ManagerStatus word = judge(annotations, now);
+        ManagerStatus managerStatus = judge(annotations, now);
         String name = scope + "-config";
         HasMetadata config = lock instanceof ConfigMap
                 ? client.configMaps().inNamespace(namespace).withName(name).get()
                 : client.endpoints().inNamespace(namespace).withName(name).get();
-        return word.and(settings(scope, annotations(config).get("config"))).and(PatroniMember.describe(pods));
+        return managerStatus
+                .and(settings(scope, annotations(config).get("config")))
+                .and(PatroniMember.describe(pods));
     }
 
     /** Returns the ConfigMap, or the Endpoints if Patroni is configured to use those. */

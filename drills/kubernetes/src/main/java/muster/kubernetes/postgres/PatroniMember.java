@@ -114,6 +114,6 @@ record PatroniMember(
     }
 
     private static String orNone(@Nullable String text) {
-        return text == null ? "not told" : text;
+        return text == null ? "not reported" : text;
     }
 }

@@ -48,8 +48,8 @@ public final class PodTunnels implements AutoCloseable {
      * @throws ClusterException if the API server does not forward a port
      */
     public int forward(String namespace, PostgresPod pod) {
-        String way = "%s/%s %s".formatted(namespace, pod.name(), pod.address());
-        LocalPortForward known = forwards.get(way);
+        String route = "%s/%s %s".formatted(namespace, pod.name(), pod.address());
+        LocalPortForward known = forwards.get(route);
         if (known != null && known.isAlive()) {
             return known.getLocalPort();
         }
@@ -58,7 +58,7 @@ public final class PodTunnels implements AutoCloseable {
                     .inNamespace(namespace)
                     .withName(pod.name())
                     .portForward(pod.port(), InetAddress.getLoopbackAddress(), 0);
-            forwards.put(way, opened);
+            forwards.put(route, opened);
             return opened.getLocalPort();
         } catch (KubernetesClientException e) {
             throw new ClusterException(

@@ -136,10 +136,10 @@ public final class PostgresPods {
                 .toList();
         List<PostgresPod> pods = found.stream().map(pod -> pod(place, pod)).toList();
         PostgresManager manager = manager(place);
-        ManagerStatus word = id(place, found);
-        List<String> findings = new ArrayList<>(word.findings());
+        ManagerStatus managerStatus = id(place, found);
+        List<String> findings = new ArrayList<>(managerStatus.findings());
         for (PostgresPod pod : pods) {
-            String primary = word.primary();
+            String primary = managerStatus.primary();
             if (primary != null && "primary".equals(pod.role()) && !pod.name().equals(primary)) {
                 findings.add("%s names %s as the primary, and the label of %s says primary"
                         .formatted(manager.title(), primary, pod.name()));
@@ -150,11 +150,11 @@ public final class PostgresPods {
                 place.name(),
                 manager,
                 pods,
-                word.primary(),
-                word.notes(),
+                managerStatus.primary(),
+                managerStatus.notes(),
                 findings,
-                word.notChecked(),
-                word.login() == null ? login(place, found) : word.login());
+                managerStatus.notChecked(),
+                managerStatus.login() == null ? login(place, found) : managerStatus.login());
     }
 
     private PostgresManager manager(Place place) {

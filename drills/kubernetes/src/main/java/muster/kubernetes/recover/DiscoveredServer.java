@@ -37,7 +37,7 @@ record DiscoveredServer(
      * The port for other members returns the member list even while the member waits for a quorum. The port for
      * clients does not.
      */
-    private static final ShellCommand QUESTION = ShellCommand.script("""
+    private static final ShellCommand QUERY = ShellCommand.script("""
             command -v curl >/dev/null || exit 9
             data=$1
             for unit in k3s-agent k3s; do
@@ -80,7 +80,7 @@ record DiscoveredServer(
      */
     static DiscoveredServer of(String host, Shell shell) throws InterruptedException {
         NodeSurvey survey = NodeSurvey.of(host, shell);
-        Shell.Result result = shell.run(QUESTION.with(survey.data()), DEADLINE);
+        Shell.Result result = shell.run(QUERY.with(survey.data()), DEADLINE);
         if (result.exit() == NO_CURL) {
             throw new UserException(
                     ErrorMessage.of(

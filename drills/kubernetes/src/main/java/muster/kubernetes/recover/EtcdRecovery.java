@@ -135,7 +135,7 @@ public final class EtcdRecovery {
      * Returns whether the cluster has a quorum again although no member was reset. Either the nodes of a drill have
      * restored the data that the drill had moved away, or somebody has restarted the other servers.
      */
-    public boolean overtaken(RecoveryJournal journal) throws InterruptedException {
+    public boolean superseded(RecoveryJournal journal) throws InterruptedException {
         RecoveryEntry.Begun begun = journal.begun();
         if (!begun.rehearsed() && !begun.snapshot().isEmpty()) {
             return false;

@@ -163,7 +163,7 @@ public final class QuorumRecoveryAction implements Procedure {
 
     private static String describe(
             RecoveryEntry.Begun begun, MemberReport survivor, EtcdRecovery.Ending ending, Path lostKeys) {
-        return "%s went on with %s; etcd served after %s, %d of %d servers voted after %s, in term %d; %s; its data from before: %s"
+        return "%s continued with %s; etcd served after %s, %d of %d servers voted after %s, in term %d; %s; its data from before: %s"
                 .formatted(
                         survivor.node(),
                         begun.snapshot().isEmpty()

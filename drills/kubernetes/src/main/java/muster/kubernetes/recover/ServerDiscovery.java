@@ -170,7 +170,7 @@ public final class ServerDiscovery {
                             "%s stores its cluster in SQLite, not in etcd: there is no quorum to recover",
                             host),
                     othersHaveEtcd
-                            ? startedAnew(server, "/server/db")
+                            ? reinitialized(server, "/server/db")
                             : Suggestion.of("ssh %s journalctl -u k3s -n 50", host));
         }
     }
@@ -199,7 +199,7 @@ public final class ServerDiscovery {
                                 "another-cluster",
                                 "%s belongs to another cluster: its CA certificate is not that of the other servers",
                                 server.host()),
-                        startedAnew(server, "/server"));
+                        reinitialized(server, "/server"));
             }
         }
     }
@@ -216,12 +216,12 @@ public final class ServerDiscovery {
                                 "another-cluster",
                                 "%s runs a separate etcd cluster, which has none of the other servers' members",
                                 server.host()),
-                        startedAnew(server, "/server/db/etcd"));
+                        reinitialized(server, "/server/db/etcd"));
             }
         }
     }
 
-    private static Suggestion startedAnew(DiscoveredServer server, String folder) {
+    private static Suggestion reinitialized(DiscoveredServer server, String folder) {
         String path = server.survey().data() + folder;
         return Suggestion.of(
                 "if it started a new cluster after it had lost its data: ssh %s 'systemctl stop k3s && mv %s %s'; otherwise leave %s out of --servers",

@@ -20,7 +20,7 @@ import muster.kubernetes.postgres.PostgresManager;
  * switchover, which the manager itself performs. Every other fault would conflict with the manager and is rejected
  * with an error that names it.
  */
-public final class ManagedSite extends PodsSite {
+public final class ManagedSite extends AbstractPodSite {
 
     private final ManagedInstance kept;
     private final FaultPolicy policy;
@@ -46,11 +46,15 @@ public final class ManagedSite extends PodsSite {
      * @param kept the servers and their manager
      * @param access the access to the nodes; closed with this object
      * @param policy the permitted faults
-     * @param question how long one status request takes on the path that the clients use
+     * @param queryLimit how long one status request takes on the path that the clients use
      */
     public ManagedSite(
-            PodSite.PodPlace location, ManagedInstance kept, NodeAccess access, FaultPolicy policy, Duration question) {
-        super(location, access, question);
+            PodSite.PodPlace location,
+            ManagedInstance kept,
+            NodeAccess access,
+            FaultPolicy policy,
+            Duration queryLimit) {
+        super(location, access, queryLimit);
         this.kept = kept;
         this.policy = policy;
     }

@@ -15,7 +15,7 @@ final class NodePrecheck {
 
     private static final int NO_CURL = 3;
     private static final int NOT_THERE = 4;
-    private static final int JOINS_NOBODY = 5;
+    private static final int NO_JOIN_ADDRESS = 5;
     private static final int JOINS_WRONG_SERVER = 6;
 
     private NodePrecheck() {}
@@ -28,7 +28,7 @@ final class NodePrecheck {
         Suggestion remedy = switch (result.exit()) {
             case NO_CURL -> Suggestion.of("install a curl that speaks HTTP/2 on every server");
             case NOT_THERE -> Suggestion.of("choose another drill: muster drills");
-            case JOINS_NOBODY ->
+            case NO_JOIN_ADDRESS ->
                 Suggestion.of(
                         "write \"server: https://ADDRESS-OF-ANOTHER-SERVER:6443\" in place of \"cluster-init: true\" into its /etc/rancher/k3s/config.yaml");
             case JOINS_WRONG_SERVER ->

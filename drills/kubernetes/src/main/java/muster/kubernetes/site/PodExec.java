@@ -29,7 +29,7 @@ public final class PodExec {
 
     /**
      * Returns the size of the server's data and the free space of its volume, as
-     * {@link muster.kubernetes.pods.PodFitness#requireRoom} parses them.
+     * {@link muster.kubernetes.pods.PodReadiness#requireRoom} parses them.
      *
      * @throws UserException if the container cannot be entered, or if an unrecovered drill has locked it
      * @throws muster.engine.history.ClusterException if the node cannot be reached

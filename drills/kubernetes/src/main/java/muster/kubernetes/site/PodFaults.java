@@ -63,7 +63,7 @@ final class PodFaults {
                         ShellCommand.of("true"),
                         ShellCommand.of("true"),
                         nodeScripts.command(SCRIPT).with("restore", pod(member).uid(), member.name()),
-                        healing(member, "answers"));
+                        recovering(member, "answers"));
             case ResolvedFault.LoseData _ -> scripts(member, "lose", "lost", "whole", "restored");
             case ResolvedFault.Impair impair -> thenRejoin(member, filters.impair(impair, others(member)));
             case ResolvedFault.Cut cut -> thenRejoin(member, filters.cut(cut));
@@ -99,8 +99,8 @@ final class PodFaults {
     }
 
     /** Returns the command that runs any verb of {@code server.sh} in the pod. */
-    ShellCommand verb(Member member, String verb, String... words) {
-        return injecting(member, verb).with(words);
+    ShellCommand verb(Member member, String verb, String... arguments) {
+        return injecting(member, verb).with(arguments);
     }
 
     RetainedData retainedData(Member member) {
@@ -117,31 +117,31 @@ final class PodFaults {
         return new FaultScripts(
                 verb(member, "configure", lines),
                 verb(member, "configured", lines),
-                healing(member, "unconfigure"),
-                healing(member, "plain"));
+                recovering(member, "unconfigure"),
+                recovering(member, "plain"));
     }
 
-    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal, String clean) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String recover, String clean) {
         return new FaultScripts(
                 injecting(member, inject),
                 injecting(member, verifyInjected),
-                healing(member, heal),
-                healing(member, clean));
+                recovering(member, recover),
+                recovering(member, clean));
     }
 
     private FaultScripts thenRejoin(Member member, FaultScripts filter) {
         return new FaultScripts(
                 filter.inject(),
                 filter.verifyInjected(),
-                filter.recover().and(healing(member, "rejoin")),
-                filter.verifyRecovered().and(healing(member, "well")));
+                filter.recover().and(recovering(member, "rejoin")),
+                filter.verifyRecovered().and(recovering(member, "well")));
     }
 
     private ShellCommand injecting(Member member, String verb) {
         return command("do", member, verb);
     }
 
-    private ShellCommand healing(Member member, String verb) {
+    private ShellCommand recovering(Member member, String verb) {
         return command("undo", member, verb);
     }
 

@@ -18,7 +18,7 @@ import muster.kubernetes.pods.PodSet;
  * through the nodes of the pods. A recreated pod counts as a different member, which an existing object does not
  * know. After its creation, this object needs no API server.
  */
-public final class PodSite extends PodsSite {
+public final class PodSite extends AbstractPodSite {
 
     private final NodeLossFault node;
     private final List<PodServer> servers;
@@ -32,11 +32,11 @@ public final class PodSite extends PodsSite {
      * @param servers the servers, in a stable order; at least one
      * @param access the access to the nodes; closed with this object
      * @param policy the permitted faults
-     * @param question how long one status request takes on the path that the clients use
+     * @param queryLimit how long one status request takes on the path that the clients use
      */
     public PodSite(
-            PodPlace location, List<PodServer> servers, NodeAccess access, FaultPolicy policy, Duration question) {
-        super(location, access, question);
+            PodPlace location, List<PodServer> servers, NodeAccess access, FaultPolicy policy, Duration queryLimit) {
+        super(location, access, queryLimit);
         this.servers = List.copyOf(servers);
         this.policy = policy;
         this.node = new NodeLossFault(nodeScripts(), location.voters(), access);
@@ -97,9 +97,9 @@ public final class PodSite extends PodsSite {
      * Returns the command that runs a verb of {@code server.sh} on a server, for use with {@link #shell}. The head
      * of {@code server.sh} lists the verbs. The node must be {@linkplain #prepare prepared}.
      *
-     * @param words the arguments that follow the server's name
+     * @param arguments the arguments that follow the server's name
      */
-    public ShellCommand serverCommand(String verb, Member server, String... words) {
-        return faults.verb(server, verb, words);
+    public ShellCommand serverCommand(String verb, Member server, String... arguments) {
+        return faults.verb(server, verb, arguments);
     }
 }

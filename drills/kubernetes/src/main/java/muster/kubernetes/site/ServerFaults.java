@@ -131,11 +131,11 @@ final class ServerFaults {
                 command("answers", member).and(filter.verifyRecovered()));
     }
 
-    private FaultScripts scripts(Member member, String inject, String verifyInjected, String heal, String clean) {
+    private FaultScripts scripts(Member member, String inject, String verifyInjected, String recover, String clean) {
         return new FaultScripts(
                 command(inject, member),
                 command(verifyInjected, member),
-                command(heal, member),
+                command(recover, member),
                 command(clean, member));
     }
 

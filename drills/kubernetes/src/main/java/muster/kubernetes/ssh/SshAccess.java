@@ -21,8 +21,8 @@ import muster.engine.history.UserException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.script.MachineFacts;
 import muster.kubernetes.script.RemoteScript;
-import muster.kubernetes.script.VisitedMachine;
 
 /**
  * Access to nodes by the system's {@code ssh}. The configuration file determines what a node's name means, as for
@@ -48,7 +48,7 @@ public final class SshAccess implements NodeAccess {
     private final Path configuration;
     private final Path sockets;
     private final MachineCheck check;
-    private final Map<String, VisitedMachine> machines = new ConcurrentHashMap<>();
+    private final Map<String, MachineFacts> machines = new ConcurrentHashMap<>();
     private final List<Forward> forwards = new ArrayList<>();
 
     private record Forward(String node, String mapping) {}
@@ -164,7 +164,7 @@ public final class SshAccess implements NodeAccess {
     }
 
     private Shell.Result run(String node, ShellCommand command, Duration deadline) throws InterruptedException {
-        VisitedMachine visited = visited(node);
+        MachineFacts visited = visited(node);
         RemoteScript remote = new RemoteScript(command, deadline);
         List<String> ssh = ssh(node, "ControlMaster=no");
         ssh.addAll(List.of("-T", node, (visited.root() ? "" : "sudo -n ") + "sh -c '" + RemoteScript.RUNNER + "'"));
@@ -196,7 +196,7 @@ public final class SshAccess implements NodeAccess {
      */
     public List<String> enter(String node, boolean terminal, ShellCommand command) throws InterruptedException {
         String text = ShellCommand.of("sh", "-c", command.text()).text();
-        VisitedMachine visited = visited(node);
+        MachineFacts visited = visited(node);
         List<String> ssh = ssh(node, "ControlMaster=no");
         ssh.addAll(List.of(terminal ? "-tt" : "-T", node, (visited.root() ? "" : "sudo -n ") + text));
         return ssh;
@@ -206,8 +206,8 @@ public final class SshAccess implements NodeAccess {
      * Returns the machine behind a node's name, and connects to it if necessary. Only one thread at a time connects
      * to the same node.
      */
-    private VisitedMachine visited(String node) throws InterruptedException {
-        VisitedMachine known = machines.get(node);
+    private MachineFacts visited(String node) throws InterruptedException {
+        MachineFacts known = machines.get(node);
         if (known != null) {
             return known;
         }
@@ -217,11 +217,11 @@ public final class SshAccess implements NodeAccess {
                     "muster site show NAME");
         }
         synchronized (lock(node)) {
-            VisitedMachine other = machines.get(node);
+            MachineFacts other = machines.get(node);
             if (other != null) {
                 return other;
             }
-            VisitedMachine opened = open(node);
+            MachineFacts opened = open(node);
             machines.put(node, opened);
             return opened;
         }
@@ -233,12 +233,12 @@ public final class SshAccess implements NodeAccess {
         return locks.computeIfAbsent(node, missing -> new Object());
     }
 
-    private VisitedMachine open(String node) throws InterruptedException {
+    private MachineFacts open(String node) throws InterruptedException {
         boolean there = control(node, "check").exit() == 0;
         List<String> command = ssh(node, there ? "ControlMaster=no" : "ControlMaster=auto");
-        command.addAll(List.of("-o", "ControlPersist=60", "-T", node, "sh -c '" + VisitedMachine.QUESTION + "'"));
+        command.addAll(List.of("-o", "ControlPersist=60", "-T", node, "sh -c '" + MachineFacts.QUERY + "'"));
         SshProgram.Ended ended = SshProgram.run(command, "", LOGIN);
-        VisitedMachine machine = VisitedMachine.parse(ended.out()).orElse(null);
+        MachineFacts machine = MachineFacts.parse(ended.out()).orElse(null);
         if (!ended.inTime() || ended.exit() != 0 || machine == null) {
             throw SshRefusal.of(node, configuration, ended);
         }

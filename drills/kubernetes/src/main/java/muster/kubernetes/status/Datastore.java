@@ -74,7 +74,7 @@ public record Datastore(Kind kind, String description) {
                         "embedded etcd, a member in each server: the etcd drills apply, and a member fails with its server";
                     case SQLITE ->
                         "SQLite, one file on the only server: there is nothing to elect and nothing to fail over to, so etcd drills do not apply. "
-                                + "What applies: stopping the server and watching the pods go on; K3s turns it into etcd by cluster-init";
+                                + "What applies: stopping the server and watching the pods continue; K3s turns it into etcd by cluster-init";
                     case EXTERNAL_POSTGRES ->
                         "PostgreSQL outside the cluster. " + NO_QUORUM
                                 + "What applies is its own failover: muster status --servers postgresql://HOST/DATABASE";

@@ -25,7 +25,7 @@ public final class EtcdEndpoints {
     private static final Duration DIRECT = Duration.ofMillis(700);
 
     private final NodeAccess access;
-    private final Map<String, URI> ways = new HashMap<>();
+    private final Map<String, URI> routes = new HashMap<>();
 
     /**
      * Creates the lookup.
@@ -46,7 +46,7 @@ public final class EtcdEndpoints {
         List<Member> members = new ArrayList<>();
         for (KnownNode node : snapshot.nodes()) {
             if (snapshot.member(node) != null) {
-                members.add(new Member(node.name(), node.name(), way(node, mayTunnel(snapshot, node))));
+                members.add(new Member(node.name(), node.name(), route(node, mayTunnel(snapshot, node))));
             }
         }
         return members;
@@ -66,8 +66,8 @@ public final class EtcdEndpoints {
         return survey != null && survey.unit().equals("active");
     }
 
-    private URI way(KnownNode node, boolean mayTunnel) throws InterruptedException {
-        URI known = ways.get(node.name());
+    private URI route(KnownNode node, boolean mayTunnel) throws InterruptedException {
+        URI known = routes.get(node.name());
         if (known != null) {
             return known;
         }
@@ -75,7 +75,7 @@ public final class EtcdEndpoints {
                 node.memberAddress(), Objects.requireNonNullElse(node.address(), node.name()));
         URI direct = uri(address, CLIENT_PORT);
         if (reachable(address)) {
-            ways.put(node.name(), direct);
+            routes.put(node.name(), direct);
             return direct;
         }
         if (!mayTunnel) {
@@ -83,7 +83,7 @@ public final class EtcdEndpoints {
         }
         try {
             URI tunnel = uri("127.0.0.1", access.forward(node.name(), CLIENT_PORT));
-            ways.put(node.name(), tunnel);
+            routes.put(node.name(), tunnel);
             return tunnel;
         } catch (ClusterException | UserException e) {
             // Use the direct address. The member's row in the status will then show the error.

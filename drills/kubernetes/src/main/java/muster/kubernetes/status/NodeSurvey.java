@@ -46,7 +46,7 @@ public record NodeSurvey(
     /** The defaults of K3s, which an {@code --etcd-arg} can override (k3s-io/k3s, {@code pkg/etcd/etcd.go}). */
     private static final Timers K3S = new Timers(Duration.ofMillis(500), Duration.ofMillis(5000));
 
-    private static final ShellCommand QUESTION = ShellCommand.script("""
+    private static final ShellCommand QUERY = ShellCommand.script("""
             say() { [ -z "$2" ] || printf '%s %s\\n' "$1" "$2"; }
             settings=$(systemctl show --property=ExecStart --value k3s
                 cat /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml \\
@@ -74,7 +74,7 @@ public record NodeSurvey(
      * @throws InterruptedException if this thread is interrupted
      */
     public static NodeSurvey of(String node, Shell shell) throws InterruptedException {
-        Shell.Result result = shell.run(QUESTION, DEADLINE);
+        Shell.Result result = shell.run(QUERY, DEADLINE);
         Map<String, String> reported = new HashMap<>();
         result.out().lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');

@@ -153,12 +153,12 @@ public final class SiteDiagnosis {
 
     private void checkApi() {
         if (api == null) {
-            findings.add(snapshot.apiWords());
+            findings.add(snapshot.apiDescription());
             unseen.add("readiness, heartbeats, leases and EtcdIsVoter: no API server answers");
             return;
         }
-        if (!snapshot.apiWords().isEmpty()) {
-            findings.add(snapshot.apiWords());
+        if (!snapshot.apiDescription().isEmpty()) {
+            findings.add(snapshot.apiDescription());
         }
         unseen.addAll(api.notChecked());
         unseen.addAll(api.malformed());
@@ -266,12 +266,12 @@ public final class SiteDiagnosis {
                         quorum.needed());
         if (!quorum.held()) {
             return arithmetic
-                    + ": writes have stopped, and the API with them; pods that run go on, and nothing is scheduled";
+                    + ": writes have stopped, and the API with them; running pods continue, and nothing is scheduled";
         }
         if (quorum.tolerates() == 0) {
             return arithmetic + ": no server may go; with the next one the API stops";
         }
-        return "%s: %d more %s may go; with one more than that the API stops, and pods that run go on"
+        return "%s: %d more %s may go; with one more than that the API stops, and running pods continue"
                 .formatted(arithmetic, quorum.tolerates(), quorum.tolerates() == 1 ? "server" : "servers");
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param site the name of the site
  * @param context the kubeconfig's context
  * @param api the facts from an API server; null if none responded
- * @param apiWords why no API server responded, or why another one than the kubeconfig's was used; empty if that one
+ * @param apiDescription why no API server responded, or why another one than the kubeconfig's was used; empty if that one
  *     responded
  * @param nodes the nodes as the API server reports them, or from an earlier query if it does not respond
  * @param surveys the surveys of the servers, by node name
@@ -27,7 +27,7 @@ public record SiteSnapshot(
         String site,
         String context,
         @Nullable ClusterFacts api,
-        String apiWords,
+        String apiDescription,
         List<KnownNode> nodes,
         Map<String, NodeSurvey> surveys,
         Map<String, String> closed,

@@ -103,7 +103,7 @@ public record SiteStatus(
             boolean expired) {}
 
     /** Returns whether neither an API server nor a node responded. */
-    public boolean blind() {
+    public boolean unreachable() {
         return server == null && etcd == null && nodes.stream().allMatch(row -> row.unit() == null);
     }
 
@@ -112,7 +112,7 @@ public record SiteStatus(
      * possible, 3 if nothing responded.
      */
     public int exit() {
-        if (blind()) {
+        if (unreachable()) {
             return 3;
         }
         int members = etcd == null ? 0 : etcd.exit();

@@ -46,7 +46,7 @@ case $1 in
         [ "$present" = primary ] && [ "$former" != primary ]
         ;;
     return)
-        comes_back "$2" "$3" "$4"
+        await_serving "$2" "$3" "$4"
         ;;
     serves)
         serves "$2" "$3" "$4"

@@ -140,7 +140,7 @@ ask_peer() {
 
 # Sets rival to another server that is a primary, and mute to those that do not answer and may be one. A server that does not run refuses connections,
 # but may have been promoted before it ended.
-look_around() {
+survey_servers() {
     rival=
     mute=
     for each in "$record"/peers/*; do
@@ -157,10 +157,10 @@ look_around() {
 }
 
 # A promotion that was ordered just before may still be under way.
-look_long() {
+survey_until_settled() {
     give_up=$(($(date +%s) + 15))
     while :; do
-        look_around
+        survey_servers
         [ -z "$rival" ] || return 0
         [ -n "$mute" ] || [ -e "$promotion_allowed" ] || return 0
         [ "$(date +%s)" -lt "$give_up" ] || return 0
@@ -178,7 +178,7 @@ start_unit() {
     fi
     give_up=$(($(date +%s) + 45))
     until accepts 2; do
-        [ "$(date +%s)" -le "$give_up" ] || fail "$service was started, but port $port accepts no connections: $(last_words)"
+        [ "$(date +%s)" -le "$give_up" ] || fail "$service was started, but port $port accepts no connections: $(last_log_line)"
         sleep 0.1
     done
 }
@@ -221,7 +221,7 @@ come_back() {
         start_as_it_was
         return 0
     fi
-    look_long
+    survey_until_settled
     if [ -n "$rival" ]; then
         become_standby
     elif [ ! -e "$hold" ] && [ ! -e "$data/standby.signal" ] && [ -n "$(main_process)" ]; then
@@ -282,7 +282,7 @@ stopped_by_others() {
 
 require_answer() {
     [ ! -e "$hold" ] || fail "$service is held down by $settings"
-    accepts 3 || fail "$service does not answer on port $port: $(last_words)"
+    accepts 3 || fail "$service does not answer on port $port: $(last_log_line)"
     state=$(systemctl show --property=ActiveState --value "$service")
     [ "$state" = active ] || fail "PostgreSQL answers on port $port, but $service is $state"
 }
@@ -300,7 +300,7 @@ returned() {
     role=standby
     if ! is_standby; then
         role=primary
-        look_around
+        survey_servers
         [ ! -e "$read_only" ] || fail "runs read-only:${rival:+ $rival is the primary}${mute:+$mute does not answer and may be the primary}"
         [ -z "$rival" ] || fail "is a primary, and so is $rival"
     fi

@@ -26,8 +26,8 @@ serves() {
     health "$2" "$3"
 }
 
-# comes_back UID NAME API: waits until serves succeeds; exits with 1 after 45 s.
-comes_back() {
+# await_serving UID NAME API: waits until serves succeeds; exits with 1 after 45 s.
+await_serving() {
     waited=0
     until serves "$1" "$2" "$3" >/dev/null; do
         if [ "$waited" -ge "$return_seconds" ]; then

@@ -48,7 +48,7 @@ case $1 in
         [ "$present" = 200 ] && [ "$former" != 200 ]
         ;;
     return)
-        comes_back "$2" "$3" "$4"
+        await_serving "$2" "$3" "$4"
         ;;
     serves)
         serves "$2" "$3" "$4"

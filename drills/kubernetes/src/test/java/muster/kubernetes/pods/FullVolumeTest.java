@@ -70,7 +70,7 @@ final class FullVolumeTest {
                     'dd if=/dev/zero of=/data/filler bs=1M 2>/dev/null; df -Pk /data >/dev/null'""".formatted(SPACE, full.name()));
         String after = new PodExec(access).survey(full);
         assertThat(free(after)).isLessThan(1L << 20);
-        assertThatThrownBy(() -> PodFitness.requireRoom(full.name(), after))
+        assertThatThrownBy(() -> PodReadiness.requireRoom(full.name(), after))
                 .isInstanceOfSatisfying(UserException.class, refused -> {
                     assertThat(refused.getMessage())
                             .hasLineCount(1)

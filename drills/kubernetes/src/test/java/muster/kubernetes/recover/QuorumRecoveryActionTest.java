@@ -60,7 +60,7 @@ class QuorumRecoveryActionTest {
         String output = perform(rehearsal);
 
         assertThat(output)
-                .startsWith("n3 went on with its own data")
+                .startsWith("n3 continued with its own data")
                 .contains("3 of 3 servers voted", "nothing that it had");
         assertThat(nodes.gated)
                 .containsExactly(
@@ -134,7 +134,7 @@ class QuorumRecoveryActionTest {
         nodes.fails = "";
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
-            assertThat(recovery.overtaken(journal)).isFalse();
+            assertThat(recovery.superseded(journal)).isFalse();
             EtcdRecovery.Ending ending = recovery.run(journal, told());
             assertThat(ending.voters()).isEqualTo(3);
         }
@@ -167,7 +167,7 @@ class QuorumRecoveryActionTest {
 
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
-            assertThat(recovery.overtaken(journal)).isTrue();
+            assertThat(recovery.superseded(journal)).isTrue();
             recovery.drop(journal);
         }
         assertThat(unfinished()).isFalse();
@@ -181,7 +181,7 @@ class QuorumRecoveryActionTest {
         nodes.resetBegan = true;
 
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
-            assertThat(new EtcdRecovery(nodes).overtaken(journal)).isFalse();
+            assertThat(new EtcdRecovery(nodes).superseded(journal)).isFalse();
         }
     }
 
@@ -192,7 +192,7 @@ class QuorumRecoveryActionTest {
         String output = perform(rehearsal(true));
 
         assertThat(output)
-                .startsWith("n3 went on with the snapshot muster-drill-n3-1;")
+                .startsWith("n3 continued with the snapshot muster-drill-n3-1;")
                 .contains("50 revisions are thrown away, 701 to 750, which changed 1 keys (/registry/late)");
         assertThat(nodes.words).contains("reset /data/snapshots/muster-drill-n3-1");
     }

@@ -77,7 +77,7 @@ class HostileTextTest {
                     new Timers(Duration.ofMillis(500), Duration.ofSeconds(5)),
                     (ShellDoors) this::shell,
                     FaultPolicy.inspecting(),
-                    ManualStep.nobody(),
+                    ManualStep.unattended(),
                     folder);
         }
     }

@@ -35,7 +35,7 @@ class QuorumLossFaultTest {
                 null,
                 new Doors(throughApi),
                 policy,
-                ManualStep.nobody(),
+                ManualStep.unattended(),
                 Path.of("recoveries"));
     }
 

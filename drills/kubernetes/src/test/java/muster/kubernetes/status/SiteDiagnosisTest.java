@@ -119,7 +119,7 @@ final class SiteDiagnosisTest {
         assertThat(status.datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
         assertThat(status.tolerance())
                 .isEqualTo("3 voters, 3 follow the leader, 2 are needed: 1 more server may go; with one more "
-                        + "than that the API stops, and pods that run go on");
+                        + "than that the API stops, and running pods continue");
         assertThat(status.nodes().getFirst().heartbeatSeconds()).isEqualTo(4);
     }
 

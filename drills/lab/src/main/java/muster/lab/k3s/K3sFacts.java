@@ -2,7 +2,7 @@ package muster.lab.k3s;
 
 import java.time.Instant;
 import java.util.List;
-import muster.lab.FirstProcess;
+import muster.lab.InitProcess;
 
 /**
  * The description of a K3s cluster on this machine that is stored in its folder.
@@ -13,7 +13,7 @@ import muster.lab.FirstProcess;
  * @param link the machine's network interface to the servers
  * @param since when the cluster was started, by the wall clock
  */
-public record K3sFacts(FirstProcess first, List<K3sServer> servers, String version, String link, Instant since) {
+public record K3sFacts(InitProcess first, List<K3sServer> servers, String version, String link, Instant since) {
 
     public K3sFacts {
         servers = List.copyOf(servers);

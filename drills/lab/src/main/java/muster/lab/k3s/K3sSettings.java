@@ -13,13 +13,13 @@ final class K3sSettings {
 
     static String of(K3sServer server, List<K3sServer> servers, String token) {
         K3sServer first = servers.getFirst();
-        String founds = server.equals(first) ? "cluster-init: true" : joins(first);
+        String clusterSetting = server.equals(first) ? "cluster-init: true" : joins(first);
         return """
                 node-name: %s
                 node-ip: %s
                 token: %s
                 %s
-                """.formatted(server.name(), server.address(), token, founds);
+                """.formatted(server.name(), server.address(), token, clusterSetting);
     }
 
     /** Returns the configuration line with which a server joins another one. */

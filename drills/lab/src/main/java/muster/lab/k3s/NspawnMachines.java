@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.lab.FirstProcess;
+import muster.lab.InitProcess;
 import muster.lab.Lab;
 import muster.lab.LabBootstrap;
 import muster.lab.LabProcess;
@@ -103,7 +103,7 @@ final class NspawnMachines {
     }
 
     /** Returns the lab's first process. All machines end with it. */
-    FirstProcess first() {
+    InitProcess first() {
         return bootstrap.first();
     }
 

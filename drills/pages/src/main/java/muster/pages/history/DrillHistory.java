@@ -54,10 +54,10 @@ public record DrillHistory(String drill, String title, String site, List<PastRun
 
     /** Returns the runs whose figures can be compared: complete runs under the same conditions as the newest complete one. */
     static List<PastRun> comparable(List<PastRun> runs) {
-        List<PastRun> whole =
+        List<PastRun> complete =
                 runs.stream().filter(run -> run.excluded() == null).toList();
-        return whole.stream()
-                .filter(run -> run.conditions().equals(whole.getFirst().conditions()))
+        return complete.stream()
+                .filter(run -> run.conditions().equals(complete.getFirst().conditions()))
                 .toList();
     }
 

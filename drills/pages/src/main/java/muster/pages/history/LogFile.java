@@ -55,7 +55,7 @@ public final class LogFile {
 
                 # Week %s
 
-                <!-- muster: begin. "muster log" writes this part anew; write below it. -->
+                <!-- muster: begin. "muster log" writes this part again; write below it. -->
                 %s<!-- muster: end -->
 
                 ## What surprised me

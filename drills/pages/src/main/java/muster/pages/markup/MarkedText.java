@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * The parts of a Markdown page between two markers, which are HTML comments. They separate the text of a person from the text that Muster
- * writes anew each time.
+ * rewrites each time.
  */
 public enum MarkedText {
     /** A part that Muster writes. The rest of the page belongs to a person. */

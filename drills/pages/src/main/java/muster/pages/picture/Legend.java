@@ -64,9 +64,9 @@ final class Legend {
     }
 
     /** Draws a group of three small circles, because a single one is hard to see. Larger marks are drawn once. */
-    private static void mark(Svg svg, Box box, Latencies.Mark grade) {
-        Dots dots = new Dots();
-        boolean small = grade.shape() == Dots.Shape.CIRCLE;
+    private static void mark(Svg svg, Box box, LatencyPlot.Mark grade) {
+        ScatterMarks dots = new ScatterMarks();
+        boolean small = grade.shape() == ScatterMarks.Shape.CIRCLE;
         for (int i = small ? -1 : 0; i <= (small ? 1 : 0); i++) {
             dots.add(box.x() + box.width() / 2 + 5 * i, box.y() + box.height() / 2 - 3 * (i & 1));
         }
@@ -89,12 +89,12 @@ final class Legend {
         }
         parts.forEach((part, labels) -> items.add(
                 new Item(String.join(" or ", labels), (svg, box) -> part.draw(svg, injectionContext.id(), box))));
-        Set<Latencies.Mark> grades = EnumSet.noneOf(Latencies.Mark.class);
+        Set<LatencyPlot.Mark> grades = EnumSet.noneOf(LatencyPlot.Mark.class);
         OperationList calls = injectionContext.calls();
         for (int index = 0; index < calls.size(); index++) {
-            grades.add(Latencies.Mark.of(calls, index));
+            grades.add(LatencyPlot.Mark.of(calls, index));
         }
-        for (Latencies.Mark grade : grades) {
+        for (LatencyPlot.Mark grade : grades) {
             items.add(new Item(grade.label(), (svg, box) -> mark(svg, box, grade)));
         }
         if (injectionContext.findings().fault() != null) {

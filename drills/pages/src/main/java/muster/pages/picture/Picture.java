@@ -92,7 +92,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         double left = narrow ? 50 : Math.clamp(LanePicture.nameWidth(rows), 64, 110);
         TimeAxis axis = new TimeAxis(fromNanos, toNanos, report.findings().zeroNanos(), left, width - 10);
         PictureFrame injectionContext = new PictureFrame(report, axis, id);
-        Flags flags = new Flags(injectionContext);
+        PhaseMarkers flags = new PhaseMarkers(injectionContext);
         Legend legend = new Legend(injectionContext);
         double lanesTop = FAULT_BAR + flags.height() + 6;
         double lanesBottom = lanesTop + LanePicture.height(rows.size());
@@ -125,8 +125,8 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
                 latency.y() - 8,
                 "panel",
                 narrow ? "latency of each call" : "latency of each call, at the moment it was due");
-        new Latencies(injectionContext, latency).draw(svg);
-        Throughput throughput = new Throughput(injectionContext, rate);
+        new LatencyPlot(injectionContext, latency).draw(svg);
+        ThroughputPlot throughput = new ThroughputPlot(injectionContext, rate);
         svg.text(left, rate.y() - 8, "panel", "acknowledged writes per second");
         throughput.draw(svg);
         legend.draw(svg, rate.bottom() + AXIS, width);
@@ -142,7 +142,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         double width = Math.max(1, axis.x(fault.toNanos()) - x);
         svg.rectangle(x, 0, width, bottom, "class", "fault");
         svg.rectangle(x, 0, width, FAULT_BAR - 4, "class", "fault-bar");
-        String text = faultWords();
+        String text = describeFault();
         boolean inside = text.length() * 7 + 12 < width;
         double room = axis.right() - x - width;
         if (inside) {
@@ -154,7 +154,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         }
     }
 
-    private String faultWords() {
+    private String describeFault() {
         String faults = report.evidence().faults().stream()
                 .filter(fault -> fault.injected() != null)
                 .collect(Collectors.groupingBy(

@@ -11,7 +11,7 @@ enum RolePattern {
     NO_LEADER("no-leader", "no leader", "M-1 7l8-8M-1 1l2-2M5 7l2-2"),
     DEAD("dead", "dead", "M-1 -1l8 8M-1 7l8-8"),
     SILENT("silent", "silent", "M3 3h.01"),
-    INVALID("garbled", "garbled", "M3 -1v8");
+    INVALID("garbled", "invalid answer", "M3 -1v8");
 
     private final String state;
     private final String label;

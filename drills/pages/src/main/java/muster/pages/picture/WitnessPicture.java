@@ -101,7 +101,9 @@ public record WitnessPicture(Report report, List<Operation> calls) {
                 Math.max(2, end - x),
                 11,
                 "class",
-                "call " + Latencies.Mark.of(OperationList.of(List.of(call)), 0).css());
+                "call "
+                        + LatencyPlot.Mark.of(OperationList.of(List.of(call)), 0)
+                                .css());
         if (open) {
             svg.path("M%s %sl5 5.5l-5 5.5".formatted(Svg.number(end), Svg.number(y + 20)), "open-end");
         }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
 import muster.pages.markup.Template;
-import muster.pages.runbook.Recording.Figure;
+import muster.pages.runbook.RunbookRecording.Figure;
 
 /** A drill's runbook page as a file. Its first line identifies the drill, the kind of site and the source of the text. */
 public final class RunbookFile {
@@ -58,7 +58,7 @@ public final class RunbookFile {
     }
 
     /** Returns the page of a drill for one kind of site. The same input gives the same text. */
-    public static String of(Drill drill, SiteKind kind, Recording recording) {
+    public static String of(Drill drill, SiteKind kind, RunbookRecording recording) {
         String text = REFERENCE
                 .matcher(TEMPLATE.fill(
                         new Page(
@@ -76,7 +76,7 @@ public final class RunbookFile {
                 .formatted(drill.name(), kind.name(), checksum(text), text);
     }
 
-    private static String status(Drill drill, SiteKind kind, Recording recording) {
+    private static String status(Drill drill, SiteKind kind, RunbookRecording recording) {
         String site = "For %s.".formatted(kind.title(drill));
         if (!recording.exists()) {
             return "%s **Not run:** no command on this page has been executed on such a site. Try the reading ones before you need them."

@@ -34,10 +34,10 @@ public record RunbookFolder(Path path) {
      *
      * @throws IOException if the file cannot be read
      */
-    public Recording recording(String drill, SiteKind kind) throws IOException {
+    public RunbookRecording recording(String drill, SiteKind kind) throws IOException {
         Path own = recorded(kind).resolve(drill + JSON);
         Path file = Files.exists(own) ? own : recorded(SiteKind.lab).resolve(drill + JSON);
-        return Files.exists(file) ? Codec.read(Recording.class, Files.readString(file)) : Recording.NONE;
+        return Files.exists(file) ? Codec.read(RunbookRecording.class, Files.readString(file)) : RunbookRecording.NONE;
     }
 
     /**
@@ -46,7 +46,7 @@ public record RunbookFolder(Path path) {
      * @return the file
      * @throws IOException if it cannot be written
      */
-    public Path record(String drill, Recording recording) throws IOException {
+    public Path record(String drill, RunbookRecording recording) throws IOException {
         Path folder = recorded(recording.kind());
         Files.createDirectories(folder);
         return PageFile.put(folder.resolve(drill + JSON), Codec.writeIndented(recording) + "\n");

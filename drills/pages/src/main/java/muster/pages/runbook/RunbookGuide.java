@@ -15,14 +15,14 @@ public final class RunbookGuide {
 
     private final Drill drill;
     private final SiteKind kind;
-    private final Recording recording;
+    private final RunbookRecording recording;
 
     /**
      * @param drill the drill
      * @param kind the kind of site
      * @param recording the recorded outputs of the commands
      */
-    public RunbookGuide(Drill drill, SiteKind kind, Recording recording) {
+    public RunbookGuide(Drill drill, SiteKind kind, RunbookRecording recording) {
         this.drill = drill;
         this.kind = kind;
         this.recording = recording;
@@ -42,7 +42,7 @@ public final class RunbookGuide {
         String text = kind.setup(drill);
         for (PageCommand command : PageCommand.of(text)) {
             String block = Markdown.fence("sh", command.text());
-            Optional<Recording.Output> output = recording.setup(command.text());
+            Optional<RunbookRecording.Output> output = recording.setup(command.text());
             if (output.isPresent()) {
                 text = text.replace(block, block + "\n\n" + output(command.text(), output.get()));
             }
@@ -119,7 +119,7 @@ public final class RunbookGuide {
     }
 
     /** Names the recorded command above its output if it is another one, unless only the way to {@code psql} differs. */
-    private static String output(String command, Recording.Output output) {
+    private static String output(String command, RunbookRecording.Output output) {
         if (!output.command().equals(command) && !output.command().startsWith("psql ")) {
             return "%s\n\n%s"
                     .formatted(

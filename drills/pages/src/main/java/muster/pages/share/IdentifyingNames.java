@@ -35,14 +35,14 @@ final class IdentifyingNames {
     private static final Pattern FLAG = Pattern.compile(
             "(kubectl[^;|&\n]*? -n|--(?:namespace|site|context|statefulset|confirm))[ =]([a-z0-9][a-z0-9./-]*)");
 
-    private final Map<String, Identity> names = new LinkedHashMap<>();
+    private final Map<String, IdentifierKind> names = new LinkedHashMap<>();
 
     /** Returns the names with their kinds, in the order in which they were found. */
-    Map<String, Identity> names() {
+    Map<String, IdentifierKind> names() {
         return names;
     }
 
-    void add(Identity identity, String name) {
+    void add(IdentifierKind identity, String name) {
         if (name.chars().anyMatch(Character::isLetterOrDigit) && !COMMON.contains(name.toLowerCase(Locale.ROOT))) {
             names.putIfAbsent(name, identity);
         }
@@ -50,25 +50,25 @@ final class IdentifyingNames {
 
     /** Adds the names from the structured fields of the evidence. */
     void addAll(Evidence evidence) {
-        add(Identity.SITE, evidence.facts().site());
+        add(IdentifierKind.SITE, evidence.facts().site());
         addAll(evidence.facts().members());
         evidence.secondary().forEach(secondary -> addAll(secondary.facts().members()));
         for (Event.FaultIntended fault : evidence.events(Event.FaultIntended.class)) {
-            add(Identity.NODE, fault.node());
-            add(Identity.MEMBER, fault.member());
+            add(IdentifierKind.NODE, fault.node());
+            add(IdentifierKind.MEMBER, fault.member());
         }
-        evidence.events(Event.ActionStarted.class).forEach(action -> add(Identity.MEMBER, action.member()));
+        evidence.events(Event.ActionStarted.class).forEach(action -> add(IdentifierKind.MEMBER, action.member()));
         for (Event.ClusterStateChanged seen : evidence.events(Event.ClusterStateChanged.class)) {
             String[] words = seen.what().split(" ", 2);
             if (words.length == 2) {
-                add(words[0].equals("node") ? Identity.NODE : Identity.MEMBER, words[1]);
+                add(words[0].equals("node") ? IdentifierKind.NODE : IdentifierKind.MEMBER, words[1]);
             }
         }
     }
 
     private void addAll(List<Member> members) {
-        members.forEach(member -> add(Identity.NODE, member.node()));
-        members.forEach(member -> add(Identity.MEMBER, member.name()));
+        members.forEach(member -> add(IdentifierKind.NODE, member.node()));
+        members.forEach(member -> add(IdentifierKind.MEMBER, member.name()));
     }
 
     /** Adds the names that a text identifies as such, for example {@code role "alice" does not exist} or {@code --namespace shop}. */
@@ -81,21 +81,21 @@ final class IdentifyingNames {
         while (flag.find()) {
             String[] parts = flag.group(2).split("/", 2);
             boolean site = flag.group(1).equals("--site") || flag.group(1).equals("--confirm");
-            add(site ? Identity.SITE : Identity.NAMESPACE, parts[0]);
+            add(site ? IdentifierKind.SITE : IdentifierKind.NAMESPACE, parts[0]);
             if (parts.length == 2) {
-                add(Identity.NAME, parts[1]);
+                add(IdentifierKind.NAME, parts[1]);
             }
         }
     }
 
-    private static Identity identity(String word) {
+    private static IdentifierKind identity(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
-            case "user", "role" -> Identity.USER;
-            case "node" -> Identity.NODE;
-            case "pod" -> Identity.MEMBER;
-            case "namespace" -> Identity.NAMESPACE;
-            case "host name" -> Identity.HOST;
-            default -> Identity.NAME;
+            case "user", "role" -> IdentifierKind.USER;
+            case "node" -> IdentifierKind.NODE;
+            case "pod" -> IdentifierKind.MEMBER;
+            case "namespace" -> IdentifierKind.NAMESPACE;
+            case "host name" -> IdentifierKind.HOST;
+            default -> IdentifierKind.NAME;
         };
     }
 }

@@ -39,18 +39,18 @@ public final class Pseudonyms {
 
     private static final int HOSTS = 254;
 
-    private final Map<String, Identity> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, IdentifierKind> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> given = new HashMap<>();
-    private final Map<Identity, Integer> counters = new EnumMap<>(Identity.class);
+    private final Map<IdentifierKind, Integer> counters = new EnumMap<>(IdentifierKind.class);
     private final Pattern pattern;
     private int addresses;
 
     /** @param names the identifying names with their kinds; pseudonyms are numbered in this order */
-    public Pseudonyms(Map<String, Identity> names) {
+    public Pseudonyms(Map<String, IdentifierKind> names) {
         this.names.putAll(names);
         String known = names.keySet().stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(name -> expression(name) + (names.get(name) == Identity.PATH ? "(?:/[\\w.@%+~-]*)*" : ""))
+                .map(name -> expression(name) + (names.get(name) == IdentifierKind.PATH ? "(?:/[\\w.@%+~-]*)*" : ""))
                 .collect(Collectors.joining("|"));
         String name = known.isEmpty() ? "" : "(?<name>" + known + ")|";
         pattern = Pattern.compile(
@@ -87,13 +87,15 @@ public final class Pseudonyms {
         }
         if (groups.containsKey("name") && match.group("name") != null) {
             String found = match.group("name");
-            return name(names.getOrDefault(found, found.startsWith("/") ? Identity.PATH : Identity.NAME), found);
+            return name(
+                    names.getOrDefault(found, found.startsWith("/") ? IdentifierKind.PATH : IdentifierKind.NAME),
+                    found);
         }
         if (match.group("path") != null) {
-            return name(Identity.PATH, match.group());
+            return name(IdentifierKind.PATH, match.group());
         }
         if (match.group("user") != null) {
-            return name(Identity.USER, match.group("user")) + "@" + host(match.group("server"));
+            return name(IdentifierKind.USER, match.group("user")) + "@" + host(match.group("server"));
         }
         return host(match.group());
     }
@@ -117,14 +119,14 @@ public final class Pseudonyms {
         }
         return host.matches("[0-9.]+")
                 ? given.computeIfAbsent(key(host), _ -> address(addresses++))
-                : name(names.getOrDefault(host, Identity.HOST), host);
+                : name(names.getOrDefault(host, IdentifierKind.HOST), host);
     }
 
     private static String address(int number) {
         return NETWORKS.get(number / HOSTS % NETWORKS.size()) + (number % HOSTS + 1);
     }
 
-    private String name(Identity identity, String original) {
+    private String name(IdentifierKind identity, String original) {
         return given.computeIfAbsent(key(original), _ -> {
             String neutral;
             do {

@@ -43,7 +43,7 @@ public final class SharedReport {
      * @throws UserException if the page would still contain an original
      * @throws IOException if the evidence cannot be read or copied
      */
-    public String page(Map<String, Identity> machine) throws IOException {
+    public String page(Map<String, IdentifierKind> machine) throws IOException {
         IdentifyingNames names = new IdentifyingNames();
         names.addAll(run.folder().evidence());
         machine.forEach((name, identity) -> names.add(identity, name));
@@ -58,7 +58,7 @@ public final class SharedReport {
         String page = render("neutral", pseudonyms::replace);
         List<String> left = new ArrayList<>(pseudonyms.in(page));
         if (!left.isEmpty()) {
-            left.removeAll(pseudonyms.in(ownWords()));
+            left.removeAll(pseudonyms.in(fixedText()));
         }
         if (!left.isEmpty()) {
             throw new UserException(
@@ -72,10 +72,12 @@ public final class SharedReport {
     }
 
     /** Returns the report with meaningless texts in place of all texts from the evidence. What remains are the report's own words. */
-    private String ownWords() throws IOException {
+    private String fixedText() throws IOException {
         Map<String, String> blanks = new HashMap<>();
         return render("blank", text -> blanks.computeIfAbsent(text, _ -> "x" + blanks.size()))
-                + Arrays.stream(Identity.values()).map(Identity::prefix).toList();
+                + Arrays.stream(IdentifierKind.values())
+                        .map(IdentifierKind::prefix)
+                        .toList();
     }
 
     private String render(String name, UnaryOperator<String> replace) throws IOException {

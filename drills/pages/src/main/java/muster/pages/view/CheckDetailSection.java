@@ -3,7 +3,7 @@ package muster.pages.view;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import muster.engine.check.Counts;
+import muster.engine.check.CheckFigures;
 import muster.engine.report.Findings.Judged;
 import muster.engine.report.Report;
 
@@ -25,7 +25,7 @@ final class CheckDetailSection {
         return tables.isEmpty() ? List.of() : List.of(new Section("counts", "What the checks counted", tables));
     }
 
-    private static PageTable table(String check, Counts counts) {
+    private static PageTable table(String check, CheckFigures counts) {
         Column[] columns = Stream.concat(
                         counts.columns().stream().limit(1).map(Column::describe),
                         counts.columns().stream().skip(1).map(Column::figures))

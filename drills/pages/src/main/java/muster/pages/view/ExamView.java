@@ -15,7 +15,6 @@ import muster.engine.exam.TypedCommand;
  * The contents of an exam's result page, in reading order.
  *
  * @param headline the number of passed tasks
- * @param standing {@code holds} if every task was passed, else {@code broken}
  * @param facts when the exam took place and how long it took
  * @param tasks the grades
  * @param commands what the candidate typed; a list without elements or with one table
@@ -23,13 +22,7 @@ import muster.engine.exam.TypedCommand;
  * @param report the path of that run's report, relative to the page
  */
 public record ExamView(
-        String headline,
-        String standing,
-        List<Fact> facts,
-        PageTable tasks,
-        List<PageTable> commands,
-        String run,
-        String report) {
+        String headline, List<Fact> facts, PageTable tasks, List<PageTable> commands, String run, String report) {
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -42,10 +35,9 @@ public record ExamView(
     public static ExamView of(ExamRecord exam) {
         Duration taken = Objects.requireNonNullElse(exam.taken(), Duration.ZERO);
         String run = exam.marks().getFirst().run();
-        boolean passed = exam.passed() == exam.marks().size();
+
         return new ExamView(
                 "%d of %d tasks passed".formatted(exam.passed(), exam.marks().size()),
-                passed ? "holds" : "broken",
                 List.of(new Fact("Ended", MINUTE.format(exam.ended()) + " UTC"), new Fact("Time taken", clock(taken))),
                 tasks(exam.marks()),
                 commands(

@@ -101,7 +101,7 @@ final class FailoverSection {
         Findings.ElectionFindings elections = findings.elections();
         if (elections.leaders().isEmpty()) {
             blocks.add(new PageBlock.Paragraph("No member was seen to lead."));
-            return new Section("elections", terms.successions(), blocks);
+            return new Section("elections", terms.leaderChangesTitle(), blocks);
         }
         blocks.add(new PageBlock.Paragraph("%s after the run began; %s %d at the beginning, %d at the end."
                 .formatted(
@@ -121,7 +121,7 @@ final class FailoverSection {
             table.row(term.leader(), Long.toString(term.term()), since(term.fromNanos()), since(term.toNanos()));
         }
         blocks.add(new PageBlock.Shown(table.build()));
-        return new Section("elections", terms.successions(), blocks);
+        return new Section("elections", terms.leaderChangesTitle(), blocks);
     }
 
     private static String capital(String word) {

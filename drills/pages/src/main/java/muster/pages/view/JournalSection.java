@@ -51,10 +51,10 @@ final class JournalSection {
                 new Fact("fault %d missed".formatted(fault.injection()), fault.evidence());
             case Event.FaultEndedEarly fault ->
                 new Fact("FAULT %d DID NOT HOLD".formatted(fault.injection()), fault.evidence());
-            case Event.RecoveryStarted fault -> new Fact("fault %d heals".formatted(fault.injection()), "");
+            case Event.RecoveryStarted fault -> new Fact("fault %d is being reverted".formatted(fault.injection()), "");
             case Event.FaultRecovered fault ->
                 new Fact(
-                        "fault %d healed".formatted(fault.injection()),
+                        "fault %d reverted".formatted(fault.injection()),
                         "its command took " + Quantities.length(fault.command().widthNanos()));
             case Event.RecoveryVerified node ->
                 new Fact("node clean, fault %d".formatted(node.injection()), node.evidence());
@@ -75,7 +75,7 @@ final class JournalSection {
             case Event.ActionIncomplete action ->
                 new Fact(
                         "ACT HALF DONE, step %s".formatted(action.step()),
-                        "%s. To go on: %s".formatted(action.what(), action.remedy()));
+                        "%s. To continue: %s".formatted(action.what(), action.remedy()));
             case Event.RedundancyReached reached -> new Fact("full redundancy", reached.text());
             case Event.RedundancyMissed missed -> new Fact("no full redundancy", missed.text());
             case Event.PausesMeasured pauseMonitor ->

@@ -89,11 +89,11 @@ final class LatencySection {
                                         longest.endpoint(),
                                         longest.op(),
                                         longest.outcome())));
-        String doubt = findings.facts().latencyCaveat();
-        if (doubt != null) {
+        String caveat = findings.facts().latencyCaveat();
+        if (caveat != null) {
             blocks.add(new PageBlock.Paragraph(
                     "Not valid as latencies: %s. Gaps without a leader depend on timers, not on the disk, and remain valid."
-                            .formatted(doubt)));
+                            .formatted(caveat)));
         }
         PageTable.Builder table = new PageTable.Builder(
                 "",

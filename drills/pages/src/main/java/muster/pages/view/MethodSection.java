@@ -11,8 +11,8 @@ import muster.engine.report.Findings;
 import muster.engine.report.Findings.Instrument;
 import muster.engine.report.Findings.Spacing;
 import muster.engine.report.Report;
-import muster.pages.runbook.Recording;
 import muster.pages.runbook.RunbookGuide;
+import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 
 /** The sections about the measuring method, the commands, and the raw files. They show the origin of every figure on the page. */
@@ -48,8 +48,8 @@ final class MethodSection {
     }
 
     private List<PageBlock> advice() {
-        RunbookGuide guide =
-                new RunbookGuide(report.drill(), SiteKind.ofRun(report.drill(), report.findings()), Recording.NONE);
+        RunbookGuide guide = new RunbookGuide(
+                report.drill(), SiteKind.ofRun(report.drill(), report.findings()), RunbookRecording.NONE);
         return Stream.of(
                         new Fact("What the pager shows", guide.pager()),
                         new Fact("First five minutes", guide.first()),
@@ -101,9 +101,9 @@ final class MethodSection {
         RunFacts facts = report.findings().facts();
         List<PageBlock> blocks = new ArrayList<>();
         if (!report.drill().believes().isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("Believed: " + report.drill().believes()));
+            blocks.add(new PageBlock.Paragraph("Hypothesis: " + report.drill().believes()));
         }
-        blocks.add(new PageBlock.Paragraph("Planned: %s. Foretold: %s."
+        blocks.add(new PageBlock.Paragraph("Planned: %s. Predicted: %s."
                 .formatted(facts.arithmetic(), facts.prediction().describe())));
         PageTable.Builder members = new PageTable.Builder(
                 "", Column.describe("Member"), Column.describe("Node"), Column.describe("Clients reach it at"));

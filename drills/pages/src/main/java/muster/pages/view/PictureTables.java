@@ -49,7 +49,7 @@ final class PictureTables {
         for (Stretch stretch : lane.stretches()) {
             table.row(
                     name,
-                    stretch.state().replace('-', ' '),
+                    stretch.state().replace("garbled", "invalid answer").replace('-', ' '),
                     stretch.term() > 0 ? Long.toString(stretch.term()) : "–",
                     Quantities.moment(stretch.fromNanos() - zeroNanos),
                     Quantities.moment(stretch.toNanos() - zeroNanos));

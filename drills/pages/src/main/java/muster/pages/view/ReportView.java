@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentence the summary of the findings
  * @param outcome the outcome of the run
  * @param facts the drill, site, servers, time and exit code
- * @param unhealed the faults that were not reverted, each with the command that reverts it
+ * @param unrecovered the faults that were not reverted, each with the command that reverts it
  * @param doubts the problems with the evidence
  * @param expectations a table with a row for each verdict; empty if there are no verdicts
  * @param stretches the members' roles from the picture as a table
@@ -34,7 +34,7 @@ public record ReportView(
         String sentence,
         RunOutcome outcome,
         List<Fact> facts,
-        List<String> unhealed,
+        List<String> unrecovered,
         List<String> doubts,
         List<PageTable> expectations,
         PageTable stretches,

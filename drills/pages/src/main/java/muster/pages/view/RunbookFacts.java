@@ -45,7 +45,7 @@ public final class RunbookFacts {
                                 "Writes with an unknown outcome",
                                 Quantities.grouped(findings.accounts().unknown())),
                         new Fact("Acknowledged writes lost", lost()),
-                        new Fact("Foretold", findings.prediction().predicted()),
+                        new Fact("Predicted", findings.prediction().predicted()),
                         new Fact("The measurement was", findings.prediction().fits()))
                 .toList();
     }
@@ -70,7 +70,7 @@ public final class RunbookFacts {
                     !elects
                             ? "%s; timeline %d at the beginning and %d at the end."
                                     .formatted(
-                                            terms.came(findings.elections()
+                                            terms.leaderOrigin(findings.elections()
                                                     .leaders()
                                                     .getLast()
                                                     .leader()),
@@ -78,7 +78,7 @@ public final class RunbookFacts {
                                             findings.elections().lastTerm())
                             : "%s: %s, %s %d at the beginning and %d at the end."
                                     .formatted(
-                                            terms.came(
+                                            terms.leaderOrigin(
                                                     findings.elections()
                                                                     .leaders()
                                                                     .isEmpty()

@@ -53,7 +53,7 @@ final class SharedNodeSection {
                 Column.describe("Store"),
                 Column.figures("Without a write"),
                 Column.figures("Began"),
-                Column.describe("Foretold"),
+                Column.describe("Predicted"),
                 Column.figures("Lost writes"),
                 Column.describe("Shared the node"));
         for (SecondaryFindings secondary : findings.secondary()) {

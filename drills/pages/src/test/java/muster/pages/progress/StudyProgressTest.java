@@ -122,12 +122,12 @@ class StudyProgressTest {
     @Test
     void tickByHand_isStoredAndTakenBack() throws IOException {
         Path file = folder.resolve("progress.json");
-        HandTicks.read(file).with(StudyItem.FILL_DISK, true).write(file);
-        assertThat(item(progress(HandTicks.read(file).items()), StudyItem.FILL_DISK)
+        ManualTicks.read(file).with(StudyItem.FILL_DISK, true).write(file);
+        assertThat(item(progress(ManualTicks.read(file).items()), StudyItem.FILL_DISK)
                         .done())
                 .isTrue();
 
-        HandTicks.read(file).with(StudyItem.FILL_DISK, false).write(file);
-        assertThat(HandTicks.read(file).items()).isEmpty();
+        ManualTicks.read(file).with(StudyItem.FILL_DISK, false).write(file);
+        assertThat(ManualTicks.read(file).items()).isEmpty();
     }
 }

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plants each mistake in a page, and looks for its line. */
 class RunbookCheckTest {
 
-    private static final Recording RECORDING = new Recording(
+    private static final RunbookRecording RECORDING = new RunbookRecording(
             SiteKind.lab,
             "2026-12-20",
             "etcd 3.4.23",
             "Writes paused.",
-            List.of(new Recording.Figure("Without writes", "1.3 s")),
-            List.of(new Recording.Output("first", "etcdctl alarm list", "In the lab:", "alarm:NOSPACE")));
+            List.of(new RunbookRecording.Figure("Without writes", "1.3 s")),
+            List.of(new RunbookRecording.Output("first", "etcdctl alarm list", "In the lab:", "alarm:NOSPACE")));
 
     private static final String PAGE = page("Writes hang.");
 

@@ -24,12 +24,12 @@ class RunbookFolderTest {
     @TempDir
     private Path path;
 
-    private static Recording recording(SiteKind site, List<Recording.Output> outputs) {
-        return new Recording(site, "2026-12-20", "etcd 3.6.4", "Writes paused.", List.of(), outputs);
+    private static RunbookRecording recording(SiteKind site, List<RunbookRecording.Output> outputs) {
+        return new RunbookRecording(site, "2026-12-20", "etcd 3.6.4", "Writes paused.", List.of(), outputs);
     }
 
-    private static Recording.Output output(String command, String text) {
-        return new Recording.Output("first", command, "While the fault was active:", text);
+    private static RunbookRecording.Output output(String command, String text) {
+        return new RunbookRecording.Output("first", command, "While the fault was active:", text);
     }
 
     private static Drill drill() {
@@ -78,18 +78,20 @@ class RunbookFolderTest {
     void sameCommandInThePreparation_hasItsOwnOutput() {
         RunbookStep step = new RunbookStep("Ask.", Where.MEMBER, "{etcd-log}", false, "");
         String command = SiteKind.k3s.command(step);
-        Recording real = recording(SiteKind.k3s, List.of(output(command, "prepared"), output(command, "asked")));
-        assertThat(real.setup(command)).map(Recording.Output::text).contains("prepared");
-        assertThat(real.output("first", step)).map(Recording.Output::text).contains("asked");
+        RunbookRecording real = recording(SiteKind.k3s, List.of(output(command, "prepared"), output(command, "asked")));
+        assertThat(real.setup(command)).map(RunbookRecording.Output::text).contains("prepared");
+        assertThat(real.output("first", step))
+                .map(RunbookRecording.Output::text)
+                .contains("asked");
     }
 
     @Test
     void figuresOfTheLab_areLabelled() {
-        Recording lab = recording(SiteKind.lab, List.of());
+        RunbookRecording lab = recording(SiteKind.lab, List.of());
         assertThat(recording(SiteKind.hosts, List.of()).withFiguresOf(lab).sentence())
                 .isEqualTo("In the lab (etcd 3.6.4, 2026-12-20): Writes paused.");
         assertThat(recording(SiteKind.hosts, List.of())
-                        .withFiguresOf(Recording.NONE)
+                        .withFiguresOf(RunbookRecording.NONE)
                         .sentence())
                 .isEqualTo("Writes paused.");
     }

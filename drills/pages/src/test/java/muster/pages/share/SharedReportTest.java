@@ -104,7 +104,7 @@ class SharedReportTest {
         String page = new SharedReport(
                         new SharedRun(run, drill, "title: Kill acme-db", false, Set.of()),
                         Files.createTempDirectory(folder, "scratch"))
-                .page(Map.of("elections", Identity.HOST));
+                .page(Map.of("elections", IdentifierKind.HOST));
         assertThat(page).doesNotContain("acme-db").contains("title: Kill m-1");
     }
 
@@ -121,7 +121,7 @@ class SharedReportTest {
         return new SharedReport(
                         new SharedRun(run, drill, "title: " + drill.title(), true, Set.of()),
                         Files.createTempDirectory(folder, "scratch"))
-                .page(Map.of("/home/alice", Identity.PATH));
+                .page(Map.of("/home/alice", IdentifierKind.PATH));
     }
 
     private RunFolder named(Map<String, String> names) throws IOException {

@@ -46,6 +46,6 @@ and 277 more, with the numbers 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 3
   </testcase>
   <testcase name="run-ended-in-order" classname="muster.etcd-leader-kill" time="0">
   </testcase>
-  <system-out>297 acknowledged writes were lost. Writes went on (longest pause 13 ms). Undecided: elections, redundancy-returns.</system-out>
+  <system-out>297 acknowledged writes were lost. Writes continued (longest pause 13 ms). Undecided: elections, redundancy-returns.</system-out>
   <system-err></system-err>
 </testsuite>

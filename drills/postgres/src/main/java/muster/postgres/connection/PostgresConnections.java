@@ -152,7 +152,7 @@ public final class PostgresConnections {
         if (user != null) {
             PGProperty.USER.set(properties, user);
         }
-        PGProperty.SOCKET_FACTORY.set(properties, ShortConnect.class.getName());
+        PGProperty.SOCKET_FACTORY.set(properties, ConnectTimeoutSockets.class.getName());
         PGProperty.CONNECT_TIMEOUT.set(properties, Math.toIntExact(HANDSHAKE.toSeconds()));
         PGProperty.SOCKET_TIMEOUT.set(properties, Math.toIntExact(HANDSHAKE.toSeconds()));
         PGProperty.LOGIN_TIMEOUT.set(properties, Math.toIntExact(LOGIN.toSeconds()));
@@ -201,7 +201,7 @@ public final class PostgresConnections {
     public static List<String> instrument() {
         return List.of(
                 "connect: given up after %d ms; each answer of the handshake after %d s, all of it after %d s"
-                        .formatted(ShortConnect.LIMIT.toMillis(), HANDSHAKE.toSeconds(), LOGIN.toSeconds()),
+                        .formatted(ConnectTimeoutSockets.LIMIT.toMillis(), HANDSHAKE.toSeconds(), LOGIN.toSeconds()),
                 "TCP keepalive is on; no query time-out is set, because it turns a cancelled synchronous commit into success");
     }
 }

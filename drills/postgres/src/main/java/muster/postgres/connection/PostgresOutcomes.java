@@ -48,7 +48,7 @@ public final class PostgresOutcomes {
             "54", // program limit exceeded
             "55"); // object not in prerequisite state
 
-    private static final Set<String> SURELY_NOT = Set.of(
+    private static final Set<String> NOT_COMMITTED = Set.of(
             "40001", // serialization failure
             "40002", // transaction integrity constraint violation
             "40P01", // deadlock detected
@@ -77,7 +77,7 @@ public final class PostgresOutcomes {
         if (state == null || state.length() != 5) {
             return false;
         }
-        return SURELY_NOT.contains(state) || (ROLLED_BACK.contains(state.substring(0, 2)) && !isDriverError(error));
+        return NOT_COMMITTED.contains(state) || (ROLLED_BACK.contains(state.substring(0, 2)) && !isDriverError(error));
     }
 
     /**
@@ -152,7 +152,7 @@ public final class PostgresOutcomes {
     }
 
     /** True if no process listens at the address. */
-    public static boolean nobodyListens(SQLException error) {
+    public static boolean connectionRefused(SQLException error) {
         for (Throwable at = error; at != null; at = at.getCause()) {
             if (at instanceof ConnectException) {
                 return true;

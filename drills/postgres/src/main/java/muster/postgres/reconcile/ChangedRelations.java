@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 
 /**
  * The relations of one database in which committed transactions changed rows after the fork, according to one server's WAL.
@@ -30,7 +30,7 @@ record ChangedRelations(Set<String> shared, Set<String> catalogs, Set<String> ta
         Set<String> shared = new HashSet<>();
         Set<String> catalogs = new HashSet<>();
         Set<String> tables = new HashSet<>();
-        Branch branch = view.branch();
+        DivergedHistory branch = view.branch();
         if (branch == null) {
             return new ChangedRelations(shared, catalogs, tables, false);
         }

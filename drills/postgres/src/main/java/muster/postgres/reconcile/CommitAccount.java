@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import muster.postgres.disk.DiskTable;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.RelationFile;
 
 /**
@@ -66,12 +66,12 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
                 """;
 
         private final ServerSnapshot view;
-        private final Branch branch;
+        private final DivergedHistory branch;
         private final Map<RelationFile, Place> places = new HashMap<>();
         private final Set<Long> compared = new HashSet<>();
 
         /** @param branch the server's branch */
-        Builder(ServerSnapshot view, Branch branch) {
+        Builder(ServerSnapshot view, DivergedHistory branch) {
             this.view = view;
             this.branch = branch;
         }

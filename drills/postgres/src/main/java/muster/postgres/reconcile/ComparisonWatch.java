@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 /** Reports how far the work on each table is. */
 final class ComparisonWatch {
 
-    private final Consumer<ComparisonProgress> taker;
+    private final Consumer<ComparisonProgress> consumer;
     private final Map<ComparedTable, Long> sizes = new HashMap<>();
     private long size;
     private long done;
     private long begin;
 
-    ComparisonWatch(Consumer<ComparisonProgress> taker) {
-        this.taker = taker;
+    ComparisonWatch(Consumer<ComparisonProgress> consumer) {
+        this.consumer = consumer;
     }
 
     /** @param all returns the tables of the database */
@@ -27,7 +27,7 @@ final class ComparisonWatch {
         if (!sizes.containsKey(table)) {
             sizes.clear();
             for (ComparedTable each : all.get()) {
-                sizes.put(each, Buckets.size(each, connection));
+                sizes.put(each, RowBuckets.size(each, connection));
             }
             size = sizes.values().stream().mapToLong(Long::longValue).sum();
             done = 0;
@@ -39,7 +39,7 @@ final class ComparisonWatch {
     /** @param part how much of the table is compared, from 0 to 1 */
     void compares(ComparedTable table, double part) {
         long bytes = done + (long) (part * sizes.getOrDefault(table, 0L));
-        taker.accept(new ComparisonProgress(
+        consumer.accept(new ComparisonProgress(
                 ComparisonProgress.Work.COMPARED, table.title(), new DataProgress(bytes, size, since(begin))));
     }
 
@@ -51,7 +51,7 @@ final class ComparisonWatch {
     /** Returns what receives how many bytes of the differing rows of a table were processed, and how many there are. */
     DifferenceFile.Watcher processing(ComparedTable table) {
         long start = System.nanoTime();
-        return (bytes, all) -> taker.accept(new ComparisonProgress(
+        return (bytes, all) -> consumer.accept(new ComparisonProgress(
                 ComparisonProgress.Work.PROCESSED, table.title(), new DataProgress(bytes, all, since(start))));
     }
 

@@ -23,14 +23,14 @@ final class CsvText {
     }
 
     String header() {
-        List<@Nullable String> fields = new ArrayList<>(
-                List.of("muster_change", "muster_key", "muster_transaction", "muster_committed", "muster_told"));
+        List<@Nullable String> fields = new ArrayList<>(List.of(
+                "muster_change", "muster_key", "muster_transaction", "muster_committed", "muster_client_outcome"));
         table.columns().forEach(column -> fields.add(column.name()));
         return line(fields);
     }
 
     /** @param acknowledgement describes the client that received an acknowledgement for the row; empty if none is known */
-    String of(Difference difference, String acknowledgement) {
+    String of(RowDifference difference, String acknowledgement) {
         RowVersion here = difference.here();
         RowVersion shown = here == null ? Objects.requireNonNull(difference.there()) : here;
         List<@Nullable String> fields = new ArrayList<>();

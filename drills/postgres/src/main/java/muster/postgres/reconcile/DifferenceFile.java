@@ -31,7 +31,7 @@ final class DifferenceFile implements AutoCloseable {
         this.out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES));
     }
 
-    void add(Difference difference) throws IOException {
+    void add(RowDifference difference) throws IOException {
         out.writeBoolean(true);
         texts(difference.key());
         out.writeUTF(difference.change().name());
@@ -99,7 +99,8 @@ final class DifferenceFile implements AutoCloseable {
     }
 
     /** Passes the rows of a finished file to {@code taker}, in the order in which they were added. */
-    static void read(Path file, ComparedTable table, Consumer<Difference> taker, Watcher watcher) throws IOException {
+    static void read(Path file, ComparedTable table, Consumer<RowDifference> consumer, Watcher watcher)
+            throws IOException {
         long all = Files.size(file);
         int rows = 0;
         try (FileInputStream disk = new FileInputStream(file.toFile());
@@ -108,11 +109,11 @@ final class DifferenceFile implements AutoCloseable {
                 if (++rows % ROWS_EACH == 0) {
                     watcher.read(disk.getChannel().position(), all);
                 }
-                taker.accept(new Difference(
+                consumer.accept(new RowDifference(
                         table.database(),
                         table.title(),
                         texts(in).stream().map(Objects::requireNonNull).toList(),
-                        Change.valueOf(in.readUTF()),
+                        RowChange.valueOf(in.readUTF()),
                         version(in),
                         version(in),
                         in.readBoolean(),

@@ -10,7 +10,7 @@ import muster.postgres.reconcile.WinnerConstraints.Unique;
 import org.jspecify.annotations.Nullable;
 
 /** A differing row with the values of both versions. */
-record DifferingRow(ComparedTable table, Difference difference) {
+record DifferingRow(ComparedTable table, RowDifference difference) {
 
     private static final Pattern NUMBER = Pattern.compile("^(numeric|double precision|real)");
     private static final Pattern AMBIGUOUS =

@@ -24,12 +24,12 @@ final class FlushedLog {
         try (Statement statement = connection.createStatement()) {
             String snapshot = text(statement, "pg_catalog.txid_current_snapshot()");
             long written = lsn(statement, "pg_catalog.pg_current_wal_insert_lsn()");
-            long patienceMillis = snapshot.equals(awaited) ? 0 : writerMillis(statement) * (ROUNDS + 1);
+            long waitLimitMillis = snapshot.equals(awaited) ? 0 : writerMillis(statement) * (ROUNDS + 1);
             awaited = snapshot;
             long begin = System.nanoTime();
             while (true) {
                 long flushed = lsn(statement, "pg_catalog.pg_current_wal_flush_lsn()");
-                if (flushed >= written || System.nanoTime() - begin > patienceMillis * 1_000_000) {
+                if (flushed >= written || System.nanoTime() - begin > waitLimitMillis * 1_000_000) {
                     return flushed;
                 }
                 Thread.sleep(POLL_MILLIS);
@@ -38,7 +38,7 @@ final class FlushedLog {
     }
 
     private static long writerMillis(Statement statement) throws SQLException {
-        try (ResultSet row = SingleRow.one(
+        try (ResultSet row = SingleRowQuery.one(
                 statement, "SELECT setting::bigint FROM pg_catalog.pg_settings WHERE name = 'wal_writer_delay'")) {
             return row.getLong(1);
         }
@@ -49,7 +49,7 @@ final class FlushedLog {
     }
 
     private static String text(Statement statement, String function) throws SQLException {
-        try (ResultSet row = SingleRow.one(statement, "SELECT " + function)) {
+        try (ResultSet row = SingleRowQuery.one(statement, "SELECT " + function)) {
             return row.getString(1);
         }
     }

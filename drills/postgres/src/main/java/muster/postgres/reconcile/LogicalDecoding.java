@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 
 /** Lists what a rewind takes from the consumers of logical decoding: replication slots, and messages that are only in the WAL. */
 final class LogicalDecoding {
@@ -27,8 +27,8 @@ final class LogicalDecoding {
         found.addAll(onlyOn(here, ours, theirs));
         found.addAll(onlyOn(there, theirs, ours));
         for (ServerSnapshot view : List.of(here, there)) {
-            Branch branch = view.branch();
-            Branch.Messages messages = branch == null ? new Branch.Messages(0, 0) : branch.messages();
+            DivergedHistory branch = view.branch();
+            DivergedHistory.Messages messages = branch == null ? new DivergedHistory.Messages(0, 0) : branch.messages();
             if (messages.count() > 0) {
                 found.add(new Unsalvageable(
                         Unsalvageable.Kind.LOGICAL_MESSAGES,

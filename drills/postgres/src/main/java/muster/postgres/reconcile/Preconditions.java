@@ -153,8 +153,8 @@ final class Preconditions {
                 "%s has none; it is made, %s of %s are used".formatted(winner, used, most)));
     }
 
-    private static int timeline(ServerPair.ConnectedServer party) {
-        return party.state().ancestry().timeline();
+    private static int timeline(ServerPair.ConnectedServer connectedServer) {
+        return connectedServer.state().ancestry().timeline();
     }
 
     private void add(String name, boolean holds, String text) {
@@ -167,7 +167,7 @@ final class Preconditions {
 
     private static String value(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = SingleRow.one(statement, query)) {
+                ResultSet row = SingleRowQuery.one(statement, query)) {
             return row.getString(1);
         }
     }

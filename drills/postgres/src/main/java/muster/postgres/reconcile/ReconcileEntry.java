@@ -83,5 +83,5 @@ public sealed interface ReconcileEntry {
 
     /** All steps are complete and verified. */
     @JsonTypeName("closed")
-    record Closed(Verification verification) implements ReconcileEntry {}
+    record Closed(StandbyVerification verification) implements ReconcileEntry {}
 }

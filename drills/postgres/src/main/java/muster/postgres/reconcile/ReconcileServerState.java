@@ -6,8 +6,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import muster.engine.history.Member;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
 
 /**
  * The state that a server reports.
@@ -28,7 +28,7 @@ public record ReconcileServerState(
         int versionNumber,
         boolean recovering,
         boolean superuser,
-        Ancestry ancestry,
+        TimelineHistory ancestry,
         long end,
         int segmentBytes) {
 
@@ -49,24 +49,24 @@ public record ReconcileServerState(
                 Statement statement = connection.createStatement()) {
             String identifier;
             int timeline;
-            try (ResultSet row = SingleRow.one(statement, "IDENTIFY_SYSTEM")) {
+            try (ResultSet row = SingleRowQuery.one(statement, "IDENTIFY_SYSTEM")) {
                 identifier = row.getString(1);
                 timeline = row.getInt(2);
             }
             String history = "";
             if (timeline > 1) {
-                try (ResultSet row = SingleRow.one(statement, "TIMELINE_HISTORY " + timeline)) {
+                try (ResultSet row = SingleRowQuery.one(statement, "TIMELINE_HISTORY " + timeline)) {
                     history = new String(row.getBytes(2), StandardCharsets.UTF_8);
                 }
             }
-            try (ResultSet row = SingleRow.one(statement, SELF)) {
+            try (ResultSet row = SingleRowQuery.one(statement, SELF)) {
                 return new ReconcileServerState(
                         access.server(),
                         identifier,
                         row.getInt(1),
                         row.getBoolean(2),
                         row.getBoolean(3),
-                        Ancestry.parse(timeline, history),
+                        TimelineHistory.parse(timeline, history),
                         Lsn.parse(row.getString(4)),
                         row.getInt(5));
             }

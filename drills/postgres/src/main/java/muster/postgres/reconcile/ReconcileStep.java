@@ -19,14 +19,14 @@ public enum ReconcileStep {
     /** Compares both servers. */
     VERIFY("verify");
 
-    private final String word;
+    private final String id;
 
-    ReconcileStep(String word) {
-        this.word = word;
+    ReconcileStep(String id) {
+        this.id = id;
     }
 
     /** Returns the name for lists, such as "salvage". */
     public String id() {
-        return word;
+        return id;
     }
 }

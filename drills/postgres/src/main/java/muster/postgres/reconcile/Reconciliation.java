@@ -16,7 +16,7 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.Lsn;
 
 /**
@@ -95,7 +95,7 @@ public final class Reconciliation {
      * @throws UserException if a step needs an action by the operator first; the next call retries it
      * @throws ClusterException if a step failed; the next call retries it
      */
-    public Verification run(StepJournal journal) throws InterruptedException {
+    public StandbyVerification run(StepJournal journal) throws InterruptedException {
         LosingNode node = nodes.of(journal.begun().loser(), journal.begun().winner());
         for (ReconcileStep step : ReconcileStep.values()) {
             if (step == ReconcileStep.VERIFY) {
@@ -115,14 +115,14 @@ public final class Reconciliation {
         }
         progress.begins(ReconcileStep.VERIFY);
         requireSpace(node);
-        Verification verification = Verifier.verify(
-                splitBrain.party(splitBrain.server(journal.begun().loser())),
-                splitBrain.party(splitBrain.server(journal.begun().winner())));
+        StandbyVerification verification = StandbyVerifier.verify(
+                splitBrain.connectedServer(splitBrain.server(journal.begun().loser())),
+                splitBrain.connectedServer(splitBrain.server(journal.begun().winner())));
         if (verification.holds()) {
             journal.append(new ReconcileEntry.Closed(verification));
         }
         long holding = verification.proofs().stream()
-                .filter(proof -> proof.result() == Verification.Result.HOLDS)
+                .filter(proof -> proof.result() == StandbyVerification.Result.HOLDS)
                 .count();
         progress.done(
                 ReconcileStep.VERIFY,
@@ -255,11 +255,11 @@ public final class Reconciliation {
         SalvageReport salvage = journal.salvage().orElseThrow();
         node.hold();
         ServerPair pair = SplitBrain.pair(
-                splitBrain.party(splitBrain.server(journal.begun().loser())),
-                splitBrain.party(splitBrain.server(journal.begun().winner())));
+                splitBrain.connectedServer(splitBrain.server(journal.begun().loser())),
+                splitBrain.connectedServer(splitBrain.server(journal.begun().winner())));
         String text;
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
-            Branch branch = survey.here().branch();
+            DivergedHistory branch = survey.here().branch();
             text = branch != null && !branch.committedSince(Lsn.parse(salvage.seenTo()))
                     ? "nothing was committed on %s after the salvage"
                             .formatted(journal.begun().loser())

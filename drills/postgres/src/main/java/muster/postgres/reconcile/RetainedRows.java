@@ -34,7 +34,8 @@ public final class RetainedRows {
     public SalvageReport salvage(Member copy, AcknowledgementLookup acknowledgements, Path folder)
             throws InterruptedException {
         ServerPair.ConnectedServer primary = cluster.primary();
-        try (SplitBrainSurvey survey = SplitBrainSurvey.open(SplitBrain.pair(cluster.party(copy), primary), _ -> {})) {
+        try (SplitBrainSurvey survey =
+                SplitBrainSurvey.open(SplitBrain.pair(cluster.connectedServer(copy), primary), _ -> {})) {
             SalvageReport report = SalvageFolder.write(survey, primary.name(), acknowledgements, List.of(), folder);
             if (report.rows() == 0) {
                 SalvageFolder.discard(folder);

@@ -2,7 +2,7 @@ package muster.postgres.reconcile;
 
 import java.util.Optional;
 import muster.postgres.reconcile.RowReader.Row;
-import muster.postgres.wal.Origin;
+import muster.postgres.wal.RowOrigin;
 
 /**
  * Determines what happened to a row, from the WAL of both servers. A row version that was written before the fork existed on both servers
@@ -14,58 +14,58 @@ final class RowDecision {
     private RowDecision() {}
 
     /** Determines the change of a row that only one server has, seen from that server. */
-    static Change oneSided(Row row, RowReader missing) {
+    static RowChange oneSided(Row row, RowReader missing) {
         Boolean written = row.version().pastFork();
         if (written == null) {
-            return Change.UNKNOWN;
+            return RowChange.UNKNOWN;
         }
         if (!written) {
-            return Change.DELETED_THERE;
+            return RowChange.DELETED_THERE;
         }
         return switch (row.origin()) {
-            case Origin.Inserted _ -> Change.ONLY_HERE;
+            case RowOrigin.Inserted _ -> RowChange.ONLY_HERE;
             // If the other server did not delete the row, it still has it under the old key: this server changed the
             // key.
-            case Origin.Existed existed
-            when missing.deletion(existed.base()).isPresent() -> Change.CHANGED_HERE_DELETED_THERE;
-            case Origin.Existed existed when missing.keeps(existed.base()) -> Change.ONLY_HERE;
+            case RowOrigin.Existed existed
+            when missing.deletion(existed.base()).isPresent() -> RowChange.CHANGED_HERE_DELETED_THERE;
+            case RowOrigin.Existed existed when missing.keeps(existed.base()) -> RowChange.ONLY_HERE;
             // The other server may have changed the key, too, or truncated the table.
-            case Origin.Existed _ -> Change.UNKNOWN;
-            case Origin.Unknown _ -> Change.UNKNOWN;
-            case null -> Change.UNKNOWN;
+            case RowOrigin.Existed _ -> RowChange.UNKNOWN;
+            case RowOrigin.Unknown _ -> RowChange.UNKNOWN;
+            case null -> RowChange.UNKNOWN;
         };
     }
 
     /** Determines the change of a row that both servers have, seen from the first one; empty if neither loses anything by a rewind. */
-    static Optional<Change> twoSided(Row here, Row there) {
+    static Optional<RowChange> twoSided(Row here, Row there) {
         if (!here.version().values().equals(there.version().values())) {
             return Optional.of(differing(here, there));
         }
         return Boolean.TRUE.equals(here.version().pastFork())
                         && Boolean.TRUE.equals(there.version().pastFork())
-                ? Optional.of(Change.EQUAL_ON_BOTH)
+                ? Optional.of(RowChange.EQUAL_ON_BOTH)
                 : Optional.empty();
     }
 
-    private static Change differing(Row here, Row there) {
+    private static RowChange differing(Row here, Row there) {
         Boolean own = here.version().pastFork();
         Boolean other = there.version().pastFork();
         // The WAL does not explain why versions differ if neither was written after the fork.
         if ((own == null && other == null) || (Boolean.FALSE.equals(own) && Boolean.FALSE.equals(other))) {
-            return Change.UNKNOWN;
+            return RowChange.UNKNOWN;
         }
         if (Boolean.FALSE.equals(other)) {
-            return Change.CHANGED_HERE;
+            return RowChange.CHANGED_HERE;
         }
         if (Boolean.FALSE.equals(own)) {
-            return Change.CHANGED_THERE;
+            return RowChange.CHANGED_THERE;
         }
-        return own == null || other == null ? Change.UNKNOWN : Change.CHANGED_ON_BOTH;
+        return own == null || other == null ? RowChange.UNKNOWN : RowChange.CHANGED_ON_BOTH;
     }
 
     /** True if the rows that both servers have under one key are two rows: one is new, or an update moved it to this key. */
     static boolean isKeyReused(Row here, Row there) {
-        if (here.origin() instanceof Origin.Inserted || there.origin() instanceof Origin.Inserted) {
+        if (here.origin() instanceof RowOrigin.Inserted || there.origin() instanceof RowOrigin.Inserted) {
             return true;
         }
         // Positions can be compared only if neither server has rewritten the table.
@@ -76,7 +76,7 @@ final class RowDecision {
     }
 
     private static boolean existed(Row row) {
-        return row.origin() instanceof Origin.Existed
+        return row.origin() instanceof RowOrigin.Existed
                 || Boolean.FALSE.equals(row.version().pastFork());
     }
 }

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
-import muster.postgres.wal.Branch;
 import muster.postgres.wal.Commit;
-import muster.postgres.wal.Origin;
+import muster.postgres.wal.DivergedHistory;
+import muster.postgres.wal.RowOrigin;
 import muster.postgres.wal.Tuple;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +29,12 @@ final class RowReader {
 
     private final ComparedTable table;
     private final Connection connection;
-    private final @Nullable Branch branch;
-    private final Catalog.Entry entry;
+    private final @Nullable DivergedHistory branch;
+    private final TableCatalog.Entry entry;
     private final boolean rawBytes;
 
-    private RowReader(ComparedTable table, Connection connection, @Nullable Branch branch, Catalog catalog) {
+    private RowReader(
+            ComparedTable table, Connection connection, @Nullable DivergedHistory branch, TableCatalog catalog) {
         this.table = table;
         this.connection = connection;
         this.branch = branch;
@@ -52,15 +53,15 @@ final class RowReader {
      * @param origin the origin of a version that was written after the fork; null if it is older, or if the WAL does not show it
      * @param place the physical position of the row
      */
-    record Row(RowVersion version, @Nullable Origin origin, Tuple place) {
+    record Row(RowVersion version, @Nullable RowOrigin origin, Tuple place) {
         /** Returns the position of the row's version at the fork, if there was one. */
         Tuple base() {
-            return origin instanceof Origin.Existed existed ? existed.base() : place;
+            return origin instanceof RowOrigin.Existed existed ? existed.base() : place;
         }
     }
 
     /** Reads all rows of the differing groups by key, in physical order, which is mostly the order in which they were written. */
-    Map<List<String>, Row> read(Buckets buckets) throws SQLException {
+    Map<List<String>, Row> read(RowBuckets buckets) throws SQLException {
         Map<List<String>, Row> rows = new LinkedHashMap<>();
         try (Statement statement = statement();
                 ResultSet answer = statement.executeQuery(query(buckets) + " ORDER BY " + ComparedTable.PLACE)) {
@@ -72,7 +73,7 @@ final class RowReader {
     }
 
     /** Reads the same rows group by group. */
-    Groups groups(Buckets buckets) throws SQLException {
+    Groups groups(RowBuckets buckets) throws SQLException {
         Statement statement = statement();
         boolean opened = false;
         try {
@@ -123,7 +124,7 @@ final class RowReader {
         return statement;
     }
 
-    private String query(Buckets buckets) {
+    private String query(RowBuckets buckets) {
         return "SELECT %s, xmin::text::bigint, (ctid::text::point)[0]::bigint, (ctid::text::point)[1]::integer,"
                         .formatted(buckets.of(table))
                 + " CASE WHEN pg_catalog.current_setting('track_commit_timestamp') = 'on'"

@@ -201,11 +201,11 @@ final class SalvageTrial {
         }
     }
 
-    private static void read(Path file, Consumer<SalvageScript.Part> taker) throws IOException {
+    private static void read(Path file, Consumer<SalvageScript.Part> consumer) throws IOException {
         try (SalvageScript script = new SalvageScript(file)) {
             SalvageScript.Part part = script.next();
             while (part != null) {
-                taker.accept(part);
+                consumer.accept(part);
                 part = script.next();
             }
         }

@@ -58,7 +58,7 @@ final class SalvageWriter {
         Path compared = Files.createDirectory(part.resolve(COMPARED));
         for (String database : survey.databases()) {
             survey.enter(database);
-            try (ContestedRows contested = ContestedRows.of(survey, database, compared)) {
+            try (IndirectConflicts contested = IndirectConflicts.of(survey, database, compared)) {
                 saveDatabase(database, contested, part, compared);
             }
         }
@@ -86,11 +86,11 @@ final class SalvageWriter {
         return report;
     }
 
-    private void saveDatabase(String database, ContestedRows contestedRows, Path part, Path compared)
+    private void saveDatabase(String database, IndirectConflicts contestedRows, Path part, Path compared)
             throws IOException {
         Path place = part.resolve(SalvageFileName.of(database));
 
-        References references = survey.references(database);
+        ForeignKeyGraph references = survey.references(database);
         WinnerConstraints constraints = survey.constraints(database);
         lost.addAll(survey.unreadTables(database).stream()
                 .filter(table -> table.lostWith(survey.here().name()))
@@ -196,7 +196,7 @@ final class SalvageWriter {
     private record Scripts(DurableFile safe, DurableFile contested, DurableFile check) {}
 
     private interface RowWriter {
-        void write(Difference difference) throws IOException;
+        void write(RowDifference difference) throws IOException;
     }
 
     /** Writes the rows of one table, one by one. */
@@ -205,7 +205,7 @@ final class SalvageWriter {
         private final ComparedTable table;
         private final SqlText sql;
         private final SalvageProcedures procedures;
-        private final ContestedRows contestedRows;
+        private final IndirectConflicts contestedRows;
         private final Scripts scripts;
         private final Path compared;
         private @Nullable DurableFile csv;
@@ -215,7 +215,7 @@ final class SalvageWriter {
                 ComparedTable table,
                 SqlText sql,
                 SalvageProcedures procedures,
-                ContestedRows contestedRows,
+                IndirectConflicts contestedRows,
                 Scripts scripts,
                 Path compared) {
             this.table = table;
@@ -257,7 +257,7 @@ final class SalvageWriter {
                 return;
             }
             each(difference -> {
-                if (difference.change() == Change.DELETED_HERE
+                if (difference.change() == RowChange.DELETED_HERE
                         && contestedRows.isDeletedFirst(table, difference) == first
                         && contestedRows.reason(table, difference).isEmpty()) {
                     scripts.safe().row(procedures.call(table, sql.of(difference)));
@@ -266,7 +266,7 @@ final class SalvageWriter {
             });
         }
 
-        private void row(Difference difference, Path file) throws IOException {
+        private void row(RowDifference difference, Path file) throws IOException {
             if (!difference.change().lostByRewindHere()) {
                 return;
             }
@@ -287,7 +287,7 @@ final class SalvageWriter {
             if (reason.isPresent()) {
                 conflicts++;
                 // The winner already has the values of an equal write, so there is nothing to execute.
-                String statement = difference.change() == Change.EQUAL_ON_BOTH
+                String statement = difference.change() == RowChange.EQUAL_ON_BOTH
                         ? SqlText.comment(sql.insert(Objects.requireNonNull(difference.here())))
                         : procedures.call(table, sql.of(difference));
                 scripts.contested().row("%s\n%s".formatted(SqlText.comment(reason.get()), statement));

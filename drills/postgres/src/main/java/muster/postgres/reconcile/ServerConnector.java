@@ -27,7 +27,7 @@ import muster.postgres.connection.PostgresOutcomes;
 record ServerConnector(Member server, PostgresConnections connections) {
 
     /** The limit for one answer, without the time to read the database. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(10);
 
     /** The comparison of a whole table is a single query. Even slow disks and processors read more than this in a second. */
     private static final long BYTES_PER_SECOND = 1 << 20;
@@ -39,7 +39,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
     private static final String LOCKED = "55P03";
 
     /** The SQLSTATE if the server has no free connection. */
-    private static final String CROWDED = "53300";
+    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     /**
      * Settings that make the text of a value the same on every server, and under which a long transaction can end. They override those of
@@ -60,14 +60,14 @@ record ServerConnector(Member server, PostgresConnections connections) {
     /** The SQLSTATEs of a database that does not exist, and of one that accepts no connections. */
     private static final Set<String> CLOSED = Set.of("3D000", "55000");
 
-    private static final Duration WORD = Duration.ofSeconds(10);
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
 
     /** Connects to a database with {@link #SETTINGS}, so that the text of a value is the same on every server. */
     Connection open(String database) throws SQLException {
         Connection connection = connect(database);
         try (Statement statement = connection.createStatement();
-                ResultSet size =
-                        SingleRow.one(statement, "SELECT pg_catalog.pg_database_size(pg_catalog.current_database())")) {
+                ResultSet size = SingleRowQuery.one(
+                        statement, "SELECT pg_catalog.pg_database_size(pg_catalog.current_database())")) {
             PostgresConnections.setSilence(connection, limit(size.getLong(1)));
             return connection;
         } catch (SQLException e) {
@@ -77,7 +77,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
     }
 
     private Connection connect(String database) throws SQLException {
-        Connection connection = connections.open(address(database), PostgresConnections.Purpose.ADMIN, PATIENCE);
+        Connection connection = connections.open(address(database), PostgresConnections.Purpose.ADMIN, WAIT_LIMIT);
         try (Statement statement = connection.createStatement()) {
             statement.execute(SETTINGS + " SET lock_timeout = '10s'; SET constraint_exclusion = off;" + UNLIMITED);
             return connection;
@@ -89,7 +89,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
 
     /** Returns the limit for one answer from a database of this size. */
     static Duration limit(long bytes) {
-        Duration limit = PATIENCE.plusSeconds(bytes / BYTES_PER_SECOND);
+        Duration limit = WAIT_LIMIT.plusSeconds(bytes / BYTES_PER_SECOND);
         return limit.compareTo(LONGEST) < 0 ? limit : LONGEST;
     }
 
@@ -100,8 +100,8 @@ record ServerConnector(Member server, PostgresConnections connections) {
 
     /** Connects to a WAL sender that also accepts SQL. */
     Connection replication() throws SQLException {
-        return first(
-                database -> connections.openReplication(address(database), PostgresConnections.Purpose.ADMIN, WORD));
+        return first(database ->
+                connections.openReplication(address(database), PostgresConnections.Purpose.ADMIN, QUERY_LIMIT));
     }
 
     private interface Opener {
@@ -135,7 +135,10 @@ record ServerConnector(Member server, PostgresConnections connections) {
     /** True if an error prevents the use of one database, but not of the server's others. */
     static boolean concernsOneDatabase(SQLException error) {
         String state = String.valueOf(error.getSQLState());
-        return !state.startsWith("08") && !state.startsWith("57P") && !state.equals(LOCKED) && !state.equals(CROWDED);
+        return !state.startsWith("08")
+                && !state.startsWith("57P")
+                && !state.equals(LOCKED)
+                && !state.equals(TOO_MANY_CONNECTIONS);
     }
 
     /** Translates a server's error into an exception with advice for the operator. */

@@ -1,6 +1,6 @@
 package muster.postgres.reconcile;
 
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 
 /**
  * Two servers of one cluster whose histories diverged.
@@ -9,7 +9,7 @@ import muster.postgres.wal.Ancestry;
  * @param there the other server
  * @param fork the point at which they diverged
  */
-record ServerPair(ConnectedServer here, ConnectedServer there, Ancestry.Fork fork) {
+record ServerPair(ConnectedServer here, ConnectedServer there, TimelineHistory.Fork fork) {
 
     /**
      * One of the two servers.

@@ -14,13 +14,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
-import muster.postgres.wal.Ancestry;
-import muster.postgres.wal.Branch;
-import muster.postgres.wal.BranchReader;
 import muster.postgres.wal.Commit;
+import muster.postgres.wal.DivergedHistory;
+import muster.postgres.wal.DivergedHistoryReader;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.MissingWalException;
 import muster.postgres.wal.SqlWalFiles;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -50,27 +50,28 @@ final class ServerSnapshot implements AutoCloseable {
     private final Map<String, Long> oids = new TreeMap<>();
     private final Map<String, String> unread = new TreeMap<>();
     private final List<TransactionSnapshot> snapshots = new ArrayList<>();
-    private final BranchReader log;
+    private final DivergedHistoryReader log;
     private final FlushedLog flushed = new FlushedLog();
     private List<Commit> waiting = List.of();
-    private @Nullable Branch branch;
+    private @Nullable DivergedHistory branch;
     private String unreadable = "";
 
-    private ServerSnapshot(ServerConnector access, ReconcileServerState serverState, Ancestry.Fork fork) {
+    private ServerSnapshot(ServerConnector access, ReconcileServerState serverState, TimelineHistory.Fork fork) {
         this.access = access;
         this.serverState = serverState;
-        this.log = new BranchReader(serverState.ancestry(), serverState.segmentBytes(), serverState.major(), fork);
+        this.log = new DivergedHistoryReader(
+                serverState.ancestry(), serverState.segmentBytes(), serverState.major(), fork);
     }
 
     private record Session(
             Connection connection,
             Savepoint start,
-            Catalog catalog,
-            References references,
+            TableCatalog catalog,
+            ForeignKeyGraph references,
             WinnerConstraints constraints) {}
 
     /** Takes the snapshot. */
-    static ServerSnapshot take(ServerConnector access, ReconcileServerState serverState, Ancestry.Fork fork)
+    static ServerSnapshot take(ServerConnector access, ReconcileServerState serverState, TimelineHistory.Fork fork)
             throws InterruptedException {
         ServerSnapshot view = new ServerSnapshot(access, serverState, fork);
         boolean taken = false;
@@ -135,12 +136,12 @@ final class ServerSnapshot implements AutoCloseable {
     }
 
     /** Returns the tables of a database that was entered. */
-    Catalog catalog(String database) {
+    TableCatalog catalog(String database) {
         return session(database).catalog();
     }
 
     /** Returns the foreign keys of a database that was entered. */
-    References references(String database) {
+    ForeignKeyGraph references(String database) {
         return session(database).references();
     }
 
@@ -179,7 +180,7 @@ final class ServerSnapshot implements AutoCloseable {
      * WAL.
      */
     long seenTo() {
-        Branch known = branch;
+        DivergedHistory known = branch;
         if (known == null) {
             return serverState.end();
         }
@@ -191,7 +192,7 @@ final class ServerSnapshot implements AutoCloseable {
 
     /** Returns what happened after the fork; null if the WAL does not show it, see {@link #unreadable}. */
     @Nullable
-    Branch branch() {
+    DivergedHistory branch() {
         return branch;
     }
 
@@ -262,8 +263,8 @@ final class ServerSnapshot implements AutoCloseable {
                 TableLocks.take(connection);
                 snapshots.add(TransactionSnapshot.of(connection));
             }
-            Catalog catalog = Catalog.read(name, connection);
-            References references = References.read(connection);
+            TableCatalog catalog = TableCatalog.read(name, connection);
+            ForeignKeyGraph references = ForeignKeyGraph.read(connection);
             WinnerConstraints constraints = WinnerConstraints.read(connection);
             sessions.put(name, new Session(connection, connection.setSavepoint(), catalog, references, constraints));
             opened = true;
@@ -279,7 +280,7 @@ final class ServerSnapshot implements AutoCloseable {
      * moments.
      */
     private void findWaiting() throws SQLException, InterruptedException {
-        Branch known = branch;
+        DivergedHistory known = branch;
         if (known == null || serverState.recovering()) {
             return;
         }
@@ -301,9 +302,9 @@ final class ServerSnapshot implements AutoCloseable {
 
     private void readBranch() throws SQLException, InterruptedException {
         int major = serverState.major();
-        if (major < BranchReader.OLDEST_MAJOR || major > BranchReader.NEWEST_MAJOR) {
+        if (major < DivergedHistoryReader.OLDEST_MAJOR || major > DivergedHistoryReader.NEWEST_MAJOR) {
             unreadable = "Muster reads the WAL of versions %d to %d, and this is %d"
-                    .formatted(BranchReader.OLDEST_MAJOR, BranchReader.NEWEST_MAJOR, major);
+                    .formatted(DivergedHistoryReader.OLDEST_MAJOR, DivergedHistoryReader.NEWEST_MAJOR, major);
             return;
         }
         try (Connection connection = access.open()) {
@@ -318,7 +319,7 @@ final class ServerSnapshot implements AutoCloseable {
 
     private static long replayed(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = SingleRow.one(statement, "SELECT pg_catalog.pg_last_wal_replay_lsn()")) {
+                ResultSet row = SingleRowQuery.one(statement, "SELECT pg_catalog.pg_last_wal_replay_lsn()")) {
             return Lsn.parse(row.getString(1));
         }
     }

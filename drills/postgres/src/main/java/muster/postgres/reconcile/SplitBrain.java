@@ -13,7 +13,7 @@ import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 
 /** Finds the two primaries of a split brain by querying every server. */
 public final class SplitBrain {
@@ -72,12 +72,12 @@ public final class SplitBrain {
     }
 
     Optional<ServerPair> find() {
-        List<ServerPair.ConnectedServer> parties = new ArrayList<>();
+        List<ServerPair.ConnectedServer> connectedServers = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (Member server : servers) {
             ServerConnector connector = connector(server);
             try {
-                parties.add(new ServerPair.ConnectedServer(connector, askTwice(connector)));
+                connectedServers.add(new ServerPair.ConnectedServer(connector, askTwice(connector)));
             } catch (SQLException e) {
                 if (PostgresOutcomes.silent(e)) {
                     silent.add(server.name());
@@ -90,9 +90,10 @@ public final class SplitBrain {
                 // The server is down, so it is no primary.
             }
         }
-        requireOneCluster(parties);
-        List<ServerPair.ConnectedServer> primaries =
-                parties.stream().filter(party -> !party.state().recovering()).toList();
+        requireOneCluster(connectedServers);
+        List<ServerPair.ConnectedServer> primaries = connectedServers.stream()
+                .filter(connectedServer -> !connectedServer.state().recovering())
+                .toList();
         if (primaries.size() < 2) {
             if (!silent.isEmpty()) {
                 throw new ClusterException(ErrorMessage.of(
@@ -132,10 +133,10 @@ public final class SplitBrain {
         for (Member server : servers) {
             try {
                 ServerConnector connector = connector(server);
-                ServerPair.ConnectedServer party =
+                ServerPair.ConnectedServer connectedServer =
                         new ServerPair.ConnectedServer(connector, ReconcileServerState.ask(connector));
-                if (!party.state().recovering()) {
-                    primaries.add(party);
+                if (!connectedServer.state().recovering()) {
+                    primaries.add(connectedServer);
                 }
             } catch (SQLException e) {
                 // A server that does not answer accepts no writes from here. The error below lists it if there is no
@@ -149,7 +150,7 @@ public final class SplitBrain {
         return primaries.getFirst();
     }
 
-    ServerPair.ConnectedServer party(Member server) {
+    ServerPair.ConnectedServer connectedServer(Member server) {
         ServerConnector connector = connector(server);
         try {
             return new ServerPair.ConnectedServer(connector, ReconcileServerState.ask(connector));
@@ -171,7 +172,7 @@ public final class SplitBrain {
     }
 
     static ServerPair pair(ServerPair.ConnectedServer here, ServerPair.ConnectedServer there) {
-        Ancestry.Fork fork = here.state()
+        TimelineHistory.Fork fork = here.state()
                 .ancestry()
                 .forkFrom(there.state().ancestry())
                 .orElseThrow(() -> new UserException(
@@ -185,10 +186,10 @@ public final class SplitBrain {
         return new ServerPair(here, there, fork);
     }
 
-    private static void requireOneCluster(List<ServerPair.ConnectedServer> parties) {
-        for (ServerPair.ConnectedServer party : parties) {
-            ReconcileServerState first = parties.getFirst().state();
-            ReconcileServerState other = party.state();
+    private static void requireOneCluster(List<ServerPair.ConnectedServer> connectedServers) {
+        for (ServerPair.ConnectedServer connectedServer : connectedServers) {
+            ReconcileServerState first = connectedServers.getFirst().state();
+            ReconcileServerState other = connectedServer.state();
             if (!first.systemIdentifier().equals(other.systemIdentifier())) {
                 throw new UserException(
                         ErrorMessage.of(
@@ -212,19 +213,19 @@ public final class SplitBrain {
                         "bring both to one major version");
             }
         }
-        for (ServerPair.ConnectedServer party : parties) {
-            if (!party.state().superuser()) {
+        for (ServerPair.ConnectedServer connectedServer : connectedServers) {
+            if (!connectedServer.state().superuser()) {
                 throw new UserException(
                         ErrorMessage.of(
                                 "no-superuser",
                                 "%s: the role is not a superuser, and only superusers can read WAL and all rows",
-                                party.name()),
+                                connectedServer.name()),
                         "name a superuser");
             }
         }
     }
 
-    private static String names(List<ServerPair.ConnectedServer> parties) {
-        return parties.stream().map(ServerPair.ConnectedServer::name).collect(Collectors.joining(", "));
+    private static String names(List<ServerPair.ConnectedServer> connectedServers) {
+        return connectedServers.stream().map(ServerPair.ConnectedServer::name).collect(Collectors.joining(", "));
     }
 }

@@ -1,7 +1,7 @@
 package muster.postgres.reconcile;
 
 import java.util.List;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SplitBrainReport(
         String systemIdentifier,
-        Ancestry.Fork fork,
+        TimelineHistory.Fork fork,
         List<Side> sides,
         List<TableChanges> tables,
         List<Unsalvageable> unsalvageable) {
@@ -66,7 +66,7 @@ public record SplitBrainReport(
      * @param change what happened to the rows
      * @param rows the number of rows
      */
-    public record Count(Change change, long rows) {}
+    public record Count(RowChange change, long rows) {}
 
     /** Returns the same report, seen from the other server. */
     public SplitBrainReport mirrored() {

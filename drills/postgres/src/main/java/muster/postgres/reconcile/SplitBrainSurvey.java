@@ -16,7 +16,7 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresOutcomes;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.Lsn;
 
 /** Snapshots of two servers, and the comparison of all their data. Read-only. */
@@ -92,7 +92,7 @@ final class SplitBrainSurvey implements AutoCloseable {
     }
 
     /** Returns the foreign keys of one database on the second server. */
-    References references(String database) {
+    ForeignKeyGraph references(String database) {
         return there.references(database);
     }
 
@@ -102,9 +102,9 @@ final class SplitBrainSurvey implements AutoCloseable {
     }
 
     /** Passes the references from tables of the second server that are not compared row by row to {@code taker}. */
-    void readUncomparedReferrers(String database, BiConsumer<WinnerConstraints.ForeignKey, List<String>> taker) {
+    void readUncomparedReferrers(String database, BiConsumer<WinnerConstraints.ForeignKey, List<String>> consumer) {
         try {
-            new UncomparedReferrers(there, database).read(tables(database), taker);
+            new UncomparedReferrers(there, database).read(tables(database), consumer);
         } catch (SQLException e) {
             throw pair.there().connector().explain(e);
         }
@@ -120,13 +120,13 @@ final class SplitBrainSurvey implements AutoCloseable {
     }
 
     /** Passes every differing row of a table to {@code taker}. If the table cannot be read, it is added to {@link #unreadTables}. */
-    void compare(ComparedTable table, Consumer<Difference> taker) {
+    void compare(ComparedTable table, Consumer<RowDifference> consumer) {
         if (unread.containsKey(table)) {
             return;
         }
         try {
             watch.begins(table, () -> tables(table.database()), here.in(table.database()));
-            TableComparison.of(this, table, taker, part -> watch.compares(table, part));
+            TableComparison.of(this, table, consumer, part -> watch.compares(table, part));
             watch.ends(table);
         } catch (SQLException e) {
             String reason = PostgresOutcomes.describe(e);
@@ -143,7 +143,7 @@ final class SplitBrainSurvey implements AutoCloseable {
      *
      * @param folder the folder for the files of all tables; it must exist until the last call
      */
-    void compareOnce(ComparedTable table, Path folder, Consumer<Difference> taker) throws IOException {
+    void compareOnce(ComparedTable table, Path folder, Consumer<RowDifference> consumer) throws IOException {
         Path file = compared.get(table);
         if (file == null) {
             file = folder.resolve("%d.compared".formatted(compared.size()));
@@ -160,7 +160,7 @@ final class SplitBrainSurvey implements AutoCloseable {
             compared.put(table, file);
         }
         if (!unread.containsKey(table)) {
-            DifferenceFile.read(file, table, taker, watch.processing(table));
+            DifferenceFile.read(file, table, consumer, watch.processing(table));
         }
     }
 
@@ -209,7 +209,7 @@ final class SplitBrainSurvey implements AutoCloseable {
         for (String database : databases()) {
             enter(database);
             for (ComparedTable table : tables(database)) {
-                Map<Change, Long> counts = new EnumMap<>(Change.class);
+                Map<RowChange, Long> counts = new EnumMap<>(RowChange.class);
                 compare(table, difference -> counts.merge(difference.change(), 1L, Long::sum));
                 if (!counts.isEmpty() && !unread.containsKey(table)) {
                     changes.add(new SplitBrainReport.TableChanges(
@@ -221,7 +221,7 @@ final class SplitBrainSurvey implements AutoCloseable {
                 }
             }
         }
-        Inventory.Result inventory = inventory();
+        UnsalvageableInventory.Result inventory = inventory();
         return new SplitBrainReport(
                 pair.here().state().systemIdentifier(),
                 pair.fork(),
@@ -237,9 +237,9 @@ final class SplitBrainSurvey implements AutoCloseable {
                 .toList();
     }
 
-    private Inventory.Result inventory() throws InterruptedException {
+    private UnsalvageableInventory.Result inventory() throws InterruptedException {
         try {
-            Inventory.Result result = Inventory.of(this);
+            UnsalvageableInventory.Result result = UnsalvageableInventory.of(this);
             result.unsalvageable().addAll(unread.values());
             return result;
         } catch (SQLException e) {
@@ -253,9 +253,9 @@ final class SplitBrainSurvey implements AutoCloseable {
         there.close();
     }
 
-    private SplitBrainReport.Side side(ServerSnapshot view, Inventory.Result inventory) {
+    private SplitBrainReport.Side side(ServerSnapshot view, UnsalvageableInventory.Result inventory) {
         ReconcileServerState serverState = view.state();
-        Branch branch = view.branch();
+        DivergedHistory branch = view.branch();
         long end = branch == null ? serverState.end() : branch.end();
         return new SplitBrainReport.Side(
                 view.name(),

@@ -27,9 +27,9 @@ final class SqlText {
 
     /**
      * Returns the SQL that gives the winner's row the state that it has on the losing server. It is one statement, or two if the row must be
-     * inserted anew.
+     * inserted again.
      */
-    String of(Difference difference) {
+    String of(RowDifference difference) {
         RowVersion here = difference.here();
         RowVersion there = difference.there();
         if (here == null) {
@@ -52,7 +52,7 @@ final class SqlText {
     /**
      * Returns a query on one line. It has one row if the winner's row does not have the state that it has on the losing server, else none.
      */
-    String check(Difference difference) {
+    String check(RowDifference difference) {
         if (table.quoted().contains("\n")
                 || table.columns().stream().anyMatch(column -> column.name().contains("\n"))) {
             return CHECK + "WHERE false;";
@@ -70,7 +70,7 @@ final class SqlText {
     }
 
     /** Returns whether the statement deletes the winner's row and inserts another, because an identity column differs. */
-    boolean replaces(Difference difference) {
+    boolean replaces(RowDifference difference) {
         RowVersion here = difference.here();
         RowVersion there = difference.there();
         if (here == null || there == null) {
@@ -85,7 +85,7 @@ final class SqlText {
         return false;
     }
 
-    private String delete(Difference difference) {
+    private String delete(RowDifference difference) {
         return "DELETE FROM %s WHERE %s%s;"
                 .formatted(
                         table.quoted(),

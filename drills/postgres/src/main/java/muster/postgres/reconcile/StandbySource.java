@@ -74,7 +74,7 @@ public final class StandbySource {
     private String value(String query) {
         try (Connection connection = connector.open();
                 Statement statement = connection.createStatement();
-                ResultSet row = SingleRow.one(statement, query)) {
+                ResultSet row = SingleRowQuery.one(statement, query)) {
             return row.getString(1);
         } catch (SQLException e) {
             throw connector.explain(e);

@@ -33,7 +33,7 @@ public record StandbyState(boolean recovering, int timeline, String process, Str
         try (Connection connection = connector.open();
                 Statement statement = connection.createStatement()) {
             statement.execute("SET search_path = pg_catalog");
-            try (ResultSet row = SingleRow.one(statement, QUERY)) {
+            try (ResultSet row = SingleRowQuery.one(statement, QUERY)) {
                 return Optional.of(
                         new StandbyState(row.getBoolean(1), row.getInt(2), row.getString(3), row.getString(4)));
             }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one table on two servers. It first compares a digest of the whole table, unless the WAL shows changes of it, then digests of
- * {@link Buckets} of its rows, and finally reads only the rows of differing buckets. An unchanged table costs a single scan, and memory use is
+ * {@link RowBuckets} of its rows, and finally reads only the rows of differing buckets. An unchanged table costs a single scan, and memory use is
  * bounded.
  */
 final class TableComparison {
@@ -25,15 +25,15 @@ final class TableComparison {
     private final ComparedTable table;
     private final RowReader ourRows;
     private final RowReader theirRows;
-    private final Consumer<Difference> taker;
+    private final Consumer<RowDifference> consumer;
     private final DoubleConsumer progress;
 
     private TableComparison(
-            SplitBrainSurvey survey, ComparedTable table, Consumer<Difference> taker, DoubleConsumer progress) {
+            SplitBrainSurvey survey, ComparedTable table, Consumer<RowDifference> consumer, DoubleConsumer progress) {
         this.table = table;
         this.ourRows = RowReader.of(table, survey.here());
         this.theirRows = RowReader.of(table, survey.there());
-        this.taker = taker;
+        this.consumer = consumer;
         this.progress = progress;
     }
 
@@ -43,38 +43,39 @@ final class TableComparison {
      * @param survey a survey that has entered the table's database
      * @param progress receives how much of the work is done, from 0 to 1
      */
-    static void of(SplitBrainSurvey survey, ComparedTable table, Consumer<Difference> taker, DoubleConsumer progress)
+    static void of(
+            SplitBrainSurvey survey, ComparedTable table, Consumer<RowDifference> consumer, DoubleConsumer progress)
             throws SQLException {
         ServerSnapshot here = survey.here();
         ServerSnapshot there = survey.there();
         TableWrites ours = TableWrites.of(here, table);
         TableWrites theirs = TableWrites.of(there, table);
-        Catalog.Entry own = here.catalog(table.database()).entry(table);
-        Catalog.Entry other = there.catalog(table.database()).entry(table);
+        TableCatalog.Entry own = here.catalog(table.database()).entry(table);
+        TableCatalog.Entry other = there.catalog(table.database()).entry(table);
         if (ours.rows() + theirs.rows() == 0) {
-            BothServers.Answers<Digest> digests = BothServers.ask(
-                    () -> Digest.of(ours.connection(), own), () -> Digest.of(theirs.connection(), other));
+            ParallelQuery.Answers<TableChecksum> digests = ParallelQuery.ask(
+                    () -> TableChecksum.of(ours.connection(), own), () -> TableChecksum.of(theirs.connection(), other));
             if (digests.here().equals(digests.there())) {
                 return;
             }
         }
         // The rows are read a second time if some differ.
-        Buckets buckets = Buckets.differing(table, ours, theirs, part -> progress.accept(part / 2));
+        RowBuckets buckets = RowBuckets.differing(table, ours, theirs, part -> progress.accept(part / 2));
         if (!buckets.differing().isEmpty()) {
-            new TableComparison(survey, table, taker, progress).read(buckets);
+            new TableComparison(survey, table, consumer, progress).read(buckets);
         }
     }
 
-    private void read(Buckets buckets) throws SQLException {
+    private void read(RowBuckets buckets) throws SQLException {
         if (buckets.bytes() <= READ_BYTES) {
-            BothServers.Answers<Map<List<String>, Row>> rows =
-                    BothServers.ask(() -> ourRows.read(buckets), () -> theirRows.read(buckets));
+            ParallelQuery.Answers<Map<List<String>, Row>> rows =
+                    ParallelQuery.ask(() -> ourRows.read(buckets), () -> theirRows.read(buckets));
             compare(rows.here(), rows.there());
             return;
         }
         // If one server fails, the rollback of both transactions ends the other query.
-        BothServers.Answers<RowReader.Groups> groups =
-                BothServers.ask(() -> ourRows.groups(buckets), () -> theirRows.groups(buckets));
+        ParallelQuery.Answers<RowReader.Groups> groups =
+                ParallelQuery.ask(() -> ourRows.groups(buckets), () -> theirRows.groups(buckets));
         try (RowReader.Groups ours = groups.here();
                 RowReader.Groups theirs = groups.there()) {
             for (int bucket = buckets.differing().nextSetBit(0);
@@ -115,11 +116,12 @@ final class TableComparison {
 
     private void reportDifference(
             List<String> key,
-            Change change,
+            RowChange change,
             @Nullable RowVersion own,
             @Nullable RowVersion other,
             boolean keyReused,
             @Nullable Commit deletion) {
-        taker.accept(new Difference(table.database(), table.title(), key, change, own, other, keyReused, deletion));
+        consumer.accept(
+                new RowDifference(table.database(), table.title(), key, change, own, other, keyReused, deletion));
     }
 }

@@ -11,7 +11,7 @@ import muster.engine.history.ClusterException;
 
 /**
  * Locks the tables of a database until the end of a transaction, so that their indexes and statistics objects cannot change. The planner
- * runs functions that these objects call, with the privileges of the querying role. {@link Catalog.Entry#foreignCode} detects such
+ * runs functions that these objects call, with the privileges of the querying role. {@link TableCatalog.Entry#foreignCode} detects such
  * functions, and the locks ensure that none are added after this check. Clients can still read and write. Autovacuum skips the tables.
  */
 final class TableLocks {

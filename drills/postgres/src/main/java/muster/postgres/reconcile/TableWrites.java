@@ -1,7 +1,7 @@
 package muster.postgres.reconcile;
 
 import java.sql.Connection;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.RelationFile;
 
 /**
@@ -15,8 +15,8 @@ record TableWrites(Connection connection, long rows, long oldestXid) {
 
     static TableWrites of(ServerSnapshot server, ComparedTable table) {
         Connection connection = server.in(table.database());
-        Catalog.Entry entry = server.catalog(table.database()).entry(table);
-        Branch branch = server.branch();
+        TableCatalog.Entry entry = server.catalog(table.database()).entry(table);
+        DivergedHistory branch = server.branch();
         return branch == null
                 ? new TableWrites(connection, 0, 0)
                 : new TableWrites(

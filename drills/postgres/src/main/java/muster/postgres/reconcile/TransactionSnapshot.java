@@ -22,7 +22,7 @@ record TransactionSnapshot(long next, Set<Long> running) {
     /** Returns the snapshot of the transaction that is open on a connection. */
     static TransactionSnapshot of(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = SingleRow.one(statement, "SELECT pg_catalog.pg_current_snapshot()::text")) {
+                ResultSet row = SingleRowQuery.one(statement, "SELECT pg_catalog.pg_current_snapshot()::text")) {
             String[] parts = row.getString(1).split(":", -1);
             return new TransactionSnapshot(
                     Long.parseLong(parts[1]),

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the databases that only one server has or that cannot be read on one of them, if the WAL does not prove them unchanged. */
@@ -40,7 +40,7 @@ final class UncomparedDatabases {
 
     private static boolean mayBeChanged(ServerSnapshot view, String name) {
         Long oid = view.oids().get(name);
-        Branch branch = view.branch();
+        DivergedHistory branch = view.branch();
         if (oid == null) {
             return false;
         }
@@ -53,12 +53,12 @@ final class UncomparedDatabases {
             return "no such database";
         }
         @Nullable String reason = view.unread(name);
-        Branch branch = view.branch();
+        DivergedHistory branch = view.branch();
         String change = branch == null ? "changes unknown" : describe(branch.volume(oid));
         return reason == null ? change : "%s, %s".formatted(reason, change);
     }
 
-    private static String describe(Branch.Volume volume) {
+    private static String describe(DivergedHistory.Volume volume) {
         return volume.rows() == 0
                 ? "unchanged"
                 : "%d changed rows in %d transactions".formatted(volume.rows(), volume.transactions());

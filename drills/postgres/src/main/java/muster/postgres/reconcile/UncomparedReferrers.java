@@ -30,9 +30,9 @@ final class UncomparedReferrers {
      * Reads the values of all such foreign keys, without those that are NULL.
      *
      * @param compared the tables that are compared row by row
-     * @param taker receives each foreign key with values as {@link DifferingRow.plain} returns them
+     * @param consumer receives each foreign key with values as {@link DifferingRow.plain} returns them
      */
-    void read(List<ComparedTable> compared, BiConsumer<ForeignKey, List<String>> taker) throws SQLException {
+    void read(List<ComparedTable> compared, BiConsumer<ForeignKey, List<String>> consumer) throws SQLException {
         for (ComparedTable table : winner.catalog(database).without(compared)) {
             for (ForeignKey key : winner.constraints(database).references(table)) {
                 List<ComparedTable.Column> columns = key.columns().stream()
@@ -41,7 +41,7 @@ final class UncomparedReferrers {
                         .toList();
                 // The comparison does not read generated columns.
                 if (columns.size() == key.columns().size()) {
-                    read(table, columns, values -> taker.accept(key, values));
+                    read(table, columns, values -> consumer.accept(key, values));
                 }
             }
         }
@@ -51,7 +51,7 @@ final class UncomparedReferrers {
         void take(List<String> values);
     }
 
-    private void read(ComparedTable table, List<ComparedTable.Column> columns, Values taker) throws SQLException {
+    private void read(ComparedTable table, List<ComparedTable.Column> columns, Values consumer) throws SQLException {
         String query = "SELECT DISTINCT %s FROM %s"
                 .formatted(
                         columns.stream().map(ComparedTable.Column::text).collect(Collectors.joining(", ")),
@@ -69,7 +69,7 @@ final class UncomparedReferrers {
                         }
                     }
                     if (values.size() == columns.size()) {
-                        taker.take(values);
+                        consumer.take(values);
                     }
                 }
             }

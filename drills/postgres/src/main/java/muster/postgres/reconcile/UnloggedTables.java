@@ -6,7 +6,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.postgres.wal.Branch;
+import muster.postgres.wal.DivergedHistory;
 
 /**
  * Lists the unlogged tables of a database. A promotion empties them on the new primary, and the WAL does not have their rows. The system
@@ -49,16 +49,17 @@ final class UnloggedTables {
     private record Rows(long all, long recent) {
 
         static Rows of(ServerSnapshot view, ComparedTable table) throws SQLException {
-            Optional<Catalog.Entry> entry = view.catalog(table.database()).find(table);
+            Optional<TableCatalog.Entry> entry = view.catalog(table.database()).find(table);
             if (entry.isEmpty()) {
                 return new Rows(0, 0);
             }
             if (entry.get().unlogged() && view.state().recovering()) {
                 return new Rows(-1, 0);
             }
-            Branch branch = view.branch();
+            DivergedHistory branch = view.branch();
             if (branch == null || !entry.get().foreignCode().isEmpty()) {
-                long rows = Digest.of(view.in(table.database()), entry.get()).rows();
+                long rows =
+                        TableChecksum.of(view.in(table.database()), entry.get()).rows();
                 return new Rows(rows, rows);
             }
             long all = 0;

@@ -23,7 +23,7 @@ final class WinnerConstraints {
 
     private static final String TABLE = "n.nspname, c.relname";
 
-    private static final String OURS = """
+    private static final String USER_OBJECTS = """
              JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
             WHERE n.nspname NOT IN ('pg_catalog', 'information_schema') AND n.nspname NOT LIKE 'pg\\_t%'
             """;
@@ -43,7 +43,7 @@ final class WinnerConstraints {
             JOIN pg_catalog.pg_class r ON r.oid = coalesce(pg_catalog.pg_partition_root(k.confrelid), k.confrelid)
             JOIN pg_catalog.pg_namespace rn ON rn.oid = r.relnamespace
             JOIN pg_catalog.pg_class p ON p.oid = k.confrelid JOIN pg_catalog.pg_namespace pn ON pn.oid = p.relnamespace
-            JOIN pg_catalog.pg_class c ON c.oid = k.conrelid AND k.contype = 'f'""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = k.conrelid AND k.contype = 'f'""" + USER_OBJECTS;
 
     /** The foreign keys that form a cycle, or refer to their own table. */
     private static final String CYCLES = """
@@ -54,7 +54,7 @@ final class WinnerConstraints {
                 UNION SELECT path.start, edge.parent FROM path JOIN edge ON edge.child = path.place)
             SELECT n.nspname, c.relname, k.conname, k.condeferrable FROM pg_catalog.pg_constraint k
             JOIN path ON path.start = k.confrelid AND path.place = k.conrelid
-            JOIN pg_catalog.pg_class c ON c.oid = k.conrelid AND k.contype = 'f' AND k.conparentid = 0""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = k.conrelid AND k.contype = 'f' AND k.conparentid = 0""" + USER_OBJECTS;
 
     /**
      * Unique and exclusion constraints. The columns of an index with an expression are those that the expression uses. Such an index, and one
@@ -70,15 +70,15 @@ final class WinnerConstraints {
              END, e.exact, i.indisprimary FROM pg_catalog.pg_index i
             CROSS JOIN LATERAL (SELECT i.indexprs IS NULL AND NOT i.indisexclusion
                 AND coalesce(pg_catalog.to_jsonb(i) ->> 'indnullsnotdistinct', 'false') = 'false' AS exact) e
-            JOIN pg_catalog.pg_class c ON c.oid = i.indrelid AND (i.indisunique OR i.indisexclusion)""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = i.indrelid AND (i.indisunique OR i.indisexclusion)""" + USER_OBJECTS;
 
     private static final String TRIGGERS = "SELECT " + TABLE + """
             , t.tgname, t.tgenabled = 'A' FROM pg_catalog.pg_trigger t
-            JOIN pg_catalog.pg_class c ON c.oid = t.tgrelid AND NOT t.tgisinternal AND t.tgenabled IN ('O', 'A')""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = t.tgrelid AND NOT t.tgisinternal AND t.tgenabled IN ('O', 'A')""" + USER_OBJECTS;
 
     private static final String IDENTITIES = "SELECT " + TABLE + """
             , a.attname FROM pg_catalog.pg_attribute a
-            JOIN pg_catalog.pg_class c ON c.oid = a.attrelid AND a.attidentity = 'a'""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = a.attrelid AND a.attidentity = 'a'""" + USER_OBJECTS;
 
     private static final String SEQUENCES = "SELECT " + TABLE + """
             , a.attname, sn.nspname, s.relname FROM pg_catalog.pg_sequence q
@@ -87,11 +87,11 @@ final class WinnerConstraints {
             JOIN pg_catalog.pg_depend d ON d.objid = s.oid AND d.classid = 'pg_catalog.pg_class'::pg_catalog.regclass
                 AND d.refclassid = 'pg_catalog.pg_class'::pg_catalog.regclass AND d.refobjsubid > 0 AND d.deptype IN ('a', 'i')
             JOIN pg_catalog.pg_attribute a ON a.attrelid = d.refobjid AND a.attnum = d.refobjsubid
-            JOIN pg_catalog.pg_class c ON c.oid = d.refobjid""" + OURS;
+            JOIN pg_catalog.pg_class c ON c.oid = d.refobjid""" + USER_OBJECTS;
 
     private static final String OWNERS = "SELECT " + TABLE + """
             , r.rolname, c.relforcerowsecurity FROM pg_catalog.pg_class c
-            JOIN pg_catalog.pg_roles r ON r.oid = c.relowner AND NOT r.rolsuper AND c.relkind IN ('r', 'p')""" + OURS;
+            JOIN pg_catalog.pg_roles r ON r.oid = c.relowner AND NOT r.rolsuper AND c.relkind IN ('r', 'p')""" + USER_OBJECTS;
 
     private static final String EVENT_TRIGGERS =
             "SELECT evtname, evtenabled = 'A' FROM pg_catalog.pg_event_trigger WHERE evtenabled IN ('O', 'A')";
@@ -199,14 +199,14 @@ final class WinnerConstraints {
         return found;
     }
 
-    private interface RowTaker {
+    private interface RowConsumer {
         void take(ResultSet row) throws SQLException;
     }
 
-    private static void each(Statement statement, String query, RowTaker taker) throws SQLException {
+    private static void each(Statement statement, String query, RowConsumer consumer) throws SQLException {
         try (ResultSet rows = statement.executeQuery(query)) {
             while (rows.next()) {
-                taker.take(rows);
+                consumer.take(rows);
             }
         }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 
 /**
  * The servers' answers, and what the answers tell about other servers. A server that was reached by several addresses counts once. A server
@@ -43,7 +43,7 @@ final class ClusterView {
                     .findFirst();
             if (known.isPresent()) {
                 duplicates.put(reply.name(), known.get().name());
-            } else if (reply.contact() != Contact.POOLER) {
+            } else if (reply.contact() != Reachability.POOLER) {
                 servers.add(reply);
             }
         }
@@ -94,7 +94,7 @@ final class ClusterView {
     private static boolean at(ServerReply server, ServerFacts.Standby standby) {
         return parse(standby.address())
                 .filter(server.addresses()::contains)
-                .filter(address -> server.contact() != Contact.NO_ANSWER || !address.isLoopbackAddress())
+                .filter(address -> server.contact() != Reachability.NO_ANSWER || !address.isLoopbackAddress())
                 .isPresent();
     }
 
@@ -151,7 +151,8 @@ final class ClusterView {
     boolean awaitsPrimary() {
         return primaries().isEmpty()
                 && servers.stream()
-                        .anyMatch(server -> server.contact() == Contact.NOT_READY && !links.containsKey(server.name()));
+                        .anyMatch(server ->
+                                server.contact() == Reachability.NOT_READY && !links.containsKey(server.name()));
     }
 
     /** Returns the only primary of a standby's cluster. */
@@ -186,7 +187,7 @@ final class ClusterView {
     }
 
     /** Returns the point from which a standby has WAL that the primary does not have; empty if the primary has all of it. */
-    Optional<Ancestry.Fork> divergence(ServerReply standby) {
+    Optional<TimelineHistory.Fork> divergence(ServerReply standby) {
         ServerFacts facts = standby.requireFacts();
         return primaryOf(facts)
                 .flatMap(primary -> primary.requireFacts().ancestry().forkFrom(facts.ancestry()))
@@ -229,7 +230,7 @@ final class ClusterView {
     /**
      * Returns the point at which two primaries of one cluster diverged; empty if there are not two, or if their timelines do not show it.
      */
-    Optional<Ancestry.Fork> fork() {
+    Optional<TimelineHistory.Fork> fork() {
         List<ServerReply> primaries = primaries();
         if (primaries.size() != 2) {
             return Optional.empty();

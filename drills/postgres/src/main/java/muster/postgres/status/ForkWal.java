@@ -1,7 +1,7 @@
 package muster.postgres.status;
 
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.LastCheckpoint;
+import muster.postgres.wal.TimelineHistory;
 
 /** Whether a server still has the WAL that pg_rewind reads there: everything since the last checkpoint before a fork. */
 sealed interface ForkWal {
@@ -31,6 +31,6 @@ sealed interface ForkWal {
          *
          * @param server a server that answers, and that has WAL past the fork
          */
-        ForkWal find(ServerReply server, Ancestry.Fork fork);
+        ForkWal find(ServerReply server, TimelineHistory.Fork fork);
     }
 }

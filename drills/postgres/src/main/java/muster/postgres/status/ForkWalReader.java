@@ -11,10 +11,10 @@ import java.util.Map;
 import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.postgres.connection.PostgresOutcomes;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.LastCheckpoint;
 import muster.postgres.wal.MissingWalException;
 import muster.postgres.wal.SqlWalFiles;
+import muster.postgres.wal.TimelineHistory;
 import muster.postgres.wal.WalFiles;
 
 /**
@@ -30,7 +30,7 @@ final class ForkWalReader implements ForkWal.Source {
     private final Map<Member, Connection> connections;
     private final Map<Search, ForkWal> results = new HashMap<>();
 
-    private record Search(Member server, Ancestry.Fork fork) {}
+    private record Search(Member server, TimelineHistory.Fork fork) {}
 
     /** @param connections the current connections to the servers that answer */
     ForkWalReader(Map<Member, Connection> connections) {
@@ -38,7 +38,7 @@ final class ForkWalReader implements ForkWal.Source {
     }
 
     @Override
-    public ForkWal find(ServerReply server, Ancestry.Fork fork) {
+    public ForkWal find(ServerReply server, TimelineHistory.Fork fork) {
         RewindCheck rewind = server.requireFacts().rewind();
         if (rewind.removed(fork.lsn() - 1)) {
             return new ForkWal.Removed();
@@ -49,7 +49,7 @@ final class ForkWalReader implements ForkWal.Source {
                 : result;
     }
 
-    private ForkWal search(ServerReply server, Ancestry.Fork fork) {
+    private ForkWal search(ServerReply server, TimelineHistory.Fork fork) {
         Connection connection = connections.get(server.server());
         if (connection == null) {
             return new ForkWal.Unknown("the connection has ended");

@@ -40,7 +40,7 @@ public final class PostgresInspector implements AutoCloseable {
     private final ServerNames names;
     private final Map<Member, Connection> kept = new ConcurrentHashMap<>();
     private final ForkWal.Source wal = new ForkWalReader(kept);
-    private final Map<Member, Long> heardNanos = new HashMap<>();
+    private final Map<Member, Long> lastResponseNanos = new HashMap<>();
 
     /**
      * Inspects servers that Muster knows by their addresses.
@@ -103,7 +103,7 @@ public final class PostgresInspector implements AutoCloseable {
         ServerFailure failure = null;
         Connection last = kept.get(member);
         try {
-            facts = last == null ? askAnew(member, deadline) : askAgain(member, last, deadline);
+            facts = last == null ? queryAgain(member, deadline) : askAgain(member, last, deadline);
         } catch (SQLException e) {
             failure = ServerFailure.of(member, role(member), e, deadline, commands);
         }
@@ -120,11 +120,11 @@ public final class PostgresInspector implements AutoCloseable {
             if (PostgresOutcomes.silent(e)) {
                 throw e;
             }
-            return askAnew(member, deadline);
+            return queryAgain(member, deadline);
         }
     }
 
-    private ServerFacts askAnew(Member member, Duration deadline) throws SQLException {
+    private ServerFacts queryAgain(Member member, Duration deadline) throws SQLException {
         Connection connection =
                 connections.openReplication(member.client(), PostgresConnections.Purpose.LOOK, deadline);
         try {
@@ -161,21 +161,21 @@ public final class PostgresInspector implements AutoCloseable {
     private ServerReply reply(Member member, Answer answer) {
         long now = System.nanoTime();
         if (answer.facts() != null) {
-            heardNanos.put(member, now);
+            lastResponseNanos.put(member, now);
         }
-        Long heard = heardNanos.get(member);
+        Long lastResponse = lastResponseNanos.get(member);
         return new ServerReply(
                 member,
                 answer.facts(),
                 answer.failure(),
                 answer.addresses(),
                 answer.tookNanos(),
-                heard == null ? null : now - heard);
+                lastResponse == null ? null : now - lastResponse);
     }
 
     private PostgresStatus describe(List<ServerReply> replies) {
         ClusterView cluster = new ClusterView(replies);
-        List<PostgresFinding> findings = Diagnosis.of(cluster, access.user(), commands, wal);
+        List<PostgresFinding> findings = PostgresDiagnosis.of(cluster, access.user(), commands, wal);
         PostgresStatusText sentences = new PostgresStatusText(cluster, findings, keeping.promoter());
         List<ServerReply> primaries = cluster.primaries();
         StatusRows rows = new StatusRows(cluster);

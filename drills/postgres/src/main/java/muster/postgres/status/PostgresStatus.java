@@ -83,7 +83,7 @@ public record PostgresStatus(
             @Nullable String version,
             long askedNanos,
             @Nullable Long ageNanos,
-            Contact contact,
+            Reachability contact,
             @Nullable String sameAs) {
         public Row {
             slots = List.copyOf(slots);
@@ -111,6 +111,6 @@ public record PostgresStatus(
     /** True if servers run, but none lets the role in. */
     public boolean refused() {
         return servers.stream().noneMatch(Row::answers)
-                && servers.stream().anyMatch(row -> row.contact() == Contact.LOGIN_REFUSED);
+                && servers.stream().anyMatch(row -> row.contact() == Reachability.LOGIN_REFUSED);
     }
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
 
 /** Describes the status in sentences. */
 final class PostgresStatusText {
@@ -183,7 +183,7 @@ final class PostgresStatusText {
         return cluster.fork().map(fork -> describe(fork, primaries));
     }
 
-    private static String describe(Ancestry.Fork fork, List<ServerReply> primaries) {
+    private static String describe(TimelineHistory.Fork fork, List<ServerReply> primaries) {
         return primaries.stream()
                 .filter(reply -> reply.requireFacts().timeline() != fork.timeline())
                 .map(reply -> "timeline %d left timeline %d at %s"

@@ -161,7 +161,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                     "muster status --servers %s",
                     Stream.concat(
                                     cluster.replies().stream()
-                                            .filter(reply -> reply.contact() != Contact.POOLER)
+                                            .filter(reply -> reply.contact() != Reachability.POOLER)
                                             .map(reply ->
                                                     reply.server().client().toString()),
                                     Stream.of("postgresql://" + stream.sender()))

@@ -2,7 +2,7 @@ package muster.postgres.status;
 
 import java.util.List;
 import muster.engine.history.ForeignText;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ record ServerFacts(
         boolean monitors,
         boolean recovering,
         boolean readOnly,
-        Ancestry ancestry,
+        TimelineHistory ancestry,
         long written,
         long replayed,
         ReplayState replay,

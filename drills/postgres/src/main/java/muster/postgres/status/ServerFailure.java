@@ -15,12 +15,12 @@ import org.postgresql.util.PSQLException;
 /**
  * Why a server did not report its status.
  *
- * @param contact how it answered; never {@link Contact#ANSWERS}
+ * @param contact how it answered; never {@link Reachability#ANSWERS}
  * @param message the error of the server or of the driver
  * @param remedy what the operator can do about it; null if the error does not tell
  */
 record ServerFailure(
-        Contact contact, String message, @Nullable Suggestion remedy) {
+        Reachability contact, String message, @Nullable Suggestion remedy) {
 
     /**
      * The SQLSTATE of protocol violations. PgBouncer uses it for most of its own errors. A PostgreSQL server never returns it to a client
@@ -54,29 +54,30 @@ record ServerFailure(
     static ServerFailure of(
             Member server, String role, SQLException error, Duration deadline, OperatorCommands commands) {
         if (PostgresOutcomes.silent(error)) {
-            return new ServerFailure(Contact.NO_ANSWER, "no answer within %d ms".formatted(deadline.toMillis()), null);
+            return new ServerFailure(
+                    Reachability.NO_ANSWER, "no answer within %d ms".formatted(deadline.toMillis()), null);
         }
         String message = PostgresOutcomes.describe(error);
         if (caused(error, UnknownHostException.class)) {
             return new ServerFailure(
-                    Contact.NO_ANSWER, "unknown host " + message, Suggestion.of("correct the name of the host"));
+                    Reachability.NO_ANSWER, "unknown host " + message, Suggestion.of("correct the name of the host"));
         }
         if (!fromServer(error) && aboutTls(error)) {
             return new ServerFailure(
-                    Contact.LOGIN_REFUSED,
+                    Reachability.LOGIN_REFUSED,
                     ForeignText.line(String.valueOf(error.getMessage())),
                     Suggestion.of("set PGSSLMODE, and sslrootcert=FILE in the address, to what the server offers"));
         }
         if (fromPooler(error)) {
-            return new ServerFailure(Contact.POOLER, message, behind(server, role, message));
+            return new ServerFailure(Reachability.POOLER, message, behind(server, role, message));
         }
         String state = String.valueOf(error.getSQLState());
         return switch (state) {
-            case CANNOT_CONNECT_NOW -> new ServerFailure(Contact.NOT_READY, message, null);
-            case TOO_MANY_CONNECTIONS -> new ServerFailure(Contact.FULL, message, null);
+            case CANNOT_CONNECT_NOW -> new ServerFailure(Reachability.NOT_READY, message, null);
+            case TOO_MANY_CONNECTIONS -> new ServerFailure(Reachability.FULL, message, null);
             case NO_SUCH_DATABASE, DATABASE_CLOSED ->
                 new ServerFailure(
-                        Contact.LOGIN_REFUSED,
+                        Reachability.LOGIN_REFUSED,
                         message,
                         Suggestion.of(
                                 "name a database that is there: %s",
@@ -84,9 +85,9 @@ record ServerFailure(
                                         server.client(), server.client().getUserInfo(), "/postgres")));
             default -> {
                 if (state.startsWith("28") || state.equals(REJECTED) || state.equals(NOT_ALLOWED)) {
-                    yield new ServerFailure(Contact.LOGIN_REFUSED, message, login(server, role, error, commands));
+                    yield new ServerFailure(Reachability.LOGIN_REFUSED, message, login(server, role, error, commands));
                 }
-                yield new ServerFailure(fromServer(error) ? Contact.FAILS : Contact.NO_ANSWER, message, null);
+                yield new ServerFailure(fromServer(error) ? Reachability.FAILS : Reachability.NO_ANSWER, message, null);
             }
         };
     }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import muster.postgres.ServerNames;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 
 /** Queries one server's status on a connection to a WAL sender. */
@@ -100,7 +100,7 @@ final class ServerQuery {
             system = Objects.requireNonNull(row.getString(1));
             timeline = row.getInt(2);
         }
-        Ancestry ancestry = Ancestry.parse(timeline, history(timeline));
+        TimelineHistory ancestry = TimelineHistory.parse(timeline, history(timeline));
         List<ServerFacts.Standby> standbys = standbys();
         List<ServerFacts.Slot> slots = slots();
         String oldest = permitted(OLDEST_LOG);

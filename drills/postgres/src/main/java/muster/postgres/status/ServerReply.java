@@ -46,8 +46,8 @@ record ServerReply(
         return facts != null && !facts.recovering();
     }
 
-    Contact contact() {
-        return failure == null ? Contact.ANSWERS : failure.contact();
+    Reachability contact() {
+        return failure == null ? Reachability.ANSWERS : failure.contact();
     }
 
     /** Returns the reported status of a server that answers. */

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ByteSize;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
 
 /**
  * Finds standbys that do not follow the primary, and standbys whose replay does not progress.
@@ -29,7 +29,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
 
     private void stream(ServerReply standby, ServerFacts facts) {
         Optional<ServerReply> primary = cluster.primaryOf(facts);
-        Optional<Ancestry.Fork> fork = cluster.divergence(standby);
+        Optional<TimelineHistory.Fork> fork = cluster.divergence(standby);
         ReplayState.Stream stream = facts.replay().stream();
         if (fork.isPresent() && primary.isPresent()) {
             if (stream == null
@@ -53,9 +53,9 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         }
     }
 
-    private void diverged(ServerReply standby, ServerReply primary, Ancestry.Fork fork) {
+    private void diverged(ServerReply standby, ServerReply primary, TimelineHistory.Fork fork) {
         ServerFacts facts = standby.requireFacts();
-        Rejoin rejoin = Rejoin.of(standby, primary, fork, wal);
+        RejoinPlan rejoin = RejoinPlan.of(standby, primary, fork, wal);
         findings.add(
                 PostgresFinding.Kind.DIVERGED_STANDBY,
                 "%s has %s of WAL past %s, which the primary %s does not have: it serves another branch, and follows only after %s"

@@ -2,8 +2,8 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Optional;
-import muster.postgres.wal.Ancestry;
 import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one row of the status for each queried address. */
@@ -11,7 +11,7 @@ final class StatusRows {
 
     private final ClusterView cluster;
     private final List<ServerReply> primaries;
-    private final Optional<Ancestry.Fork> fork;
+    private final Optional<TimelineHistory.Fork> fork;
 
     StatusRows(ClusterView cluster) {
         this.cluster = cluster;
@@ -46,7 +46,7 @@ final class StatusRows {
                     reply.contact(),
                     sameAs);
         }
-        Optional<Ancestry.Fork> left = facts.recovering() ? cluster.divergence(reply) : fork;
+        Optional<TimelineHistory.Fork> left = facts.recovering() ? cluster.divergence(reply) : fork;
         ServerFacts.Standby standby =
                 cluster.link(reply).map(ClusterView.Link::standby).orElse(null);
         ServerFacts primary = primaries.size() == 1 ? primaries.getFirst().requireFacts() : null;

@@ -20,7 +20,8 @@ public record LastCheckpoint(long lsn, long redo) {
      *
      * @throws MissingWalException if a file is missing before a checkpoint is found
      */
-    public static LastCheckpoint before(WalFiles files, Ancestry ancestry, int segmentBytes, Ancestry.Fork fork)
+    public static LastCheckpoint before(
+            WalFiles files, TimelineHistory ancestry, int segmentBytes, TimelineHistory.Fork fork)
             throws SQLException, MissingWalException {
         long until = fork.lsn();
         while (true) {

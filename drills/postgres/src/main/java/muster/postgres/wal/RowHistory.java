@@ -68,13 +68,13 @@ final class RowHistory implements AutoCloseable {
     }
 
     /** Returns the origin of a version that a transaction wrote after the fork. */
-    Origin origin(Tuple tuple, long xid) {
+    RowOrigin origin(Tuple tuple, long xid) {
         long version = pack(tuple);
         if (!versions.contains(version) || versions.get(version, 1) != xid) {
-            return new Origin.Unknown();
+            return new RowOrigin.Unknown();
         }
         long base = versions.get(version, 0);
-        return base == NO_BASE ? new Origin.Inserted() : new Origin.Existed(unpack(base));
+        return base == NO_BASE ? new RowOrigin.Inserted() : new RowOrigin.Existed(unpack(base));
     }
 
     /** Returns the last transaction that updated a row version of the fork; 0 if there is none. */

@@ -16,12 +16,12 @@ final class WalPages {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final WalFiles files;
-    private final Ancestry ancestry;
+    private final TimelineHistory ancestry;
     private final int segmentBytes;
     private long chunkStart = -1;
     private byte[] chunk = new byte[0];
 
-    WalPages(WalFiles files, Ancestry ancestry, int segmentBytes) {
+    WalPages(WalFiles files, TimelineHistory ancestry, int segmentBytes) {
         this.files = files;
         this.ancestry = ancestry;
         this.segmentBytes = segmentBytes;

@@ -23,7 +23,7 @@ final class WalReader {
     private final int segmentBytes;
     private long at;
 
-    WalReader(WalFiles files, Ancestry ancestry, int segmentBytes) {
+    WalReader(WalFiles files, TimelineHistory ancestry, int segmentBytes) {
         this.pages = new WalPages(files, ancestry, segmentBytes);
         this.segmentBytes = segmentBytes;
     }
@@ -34,7 +34,7 @@ final class WalReader {
      *
      * @throws MissingWalException if a file is missing
      */
-    void read(long from, long until, Consumer<WalRecord> taker) throws SQLException, MissingWalException {
+    void read(long from, long until, Consumer<WalRecord> consumer) throws SQLException, MissingWalException {
         at = from - from % segmentBytes;
         skipRest();
         at = aligned(at);
@@ -44,7 +44,7 @@ final class WalReader {
                 continue;
             }
             long start = at;
-            ByteBuffer bytes = whole(until);
+            ByteBuffer bytes = readComplete(until);
             if (bytes == null && at >= until) {
                 return;
             }
@@ -62,7 +62,7 @@ final class WalReader {
                 throw new ClusterException(
                         ErrorMessage.of("wal-damaged", "the WAL record at %s cannot be read", Lsn.format(start)), e);
             }
-            taker.accept(record);
+            consumer.accept(record);
             at = record.manager() == WalRecord.XLOG && (record.info() & 0xF0) == SWITCH
                     ? at + (segmentBytes - at % segmentBytes) % segmentBytes
                     : end;
@@ -90,7 +90,7 @@ final class WalReader {
      * to or beyond {@code until}, its rest may not be flushed yet. If the record was never finished, the position then is that of the
      * record that replaced it.
      */
-    private @Nullable ByteBuffer whole(long until) throws SQLException, MissingWalException {
+    private @Nullable ByteBuffer readComplete(long until) throws SQLException, MissingWalException {
         long start = at;
         int length = ByteBuffer.wrap(pages.read(at, 4))
                 .order(ByteOrder.LITTLE_ENDIAN)

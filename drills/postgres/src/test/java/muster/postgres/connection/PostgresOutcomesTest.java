@@ -101,9 +101,9 @@ final class PostgresOutcomesTest {
         SQLException mute = new SQLException("lost", "08006", new SocketTimeoutException("Read timed out"));
         SQLException closed = new SQLException("lost", "08001", new ConnectException("Connection refused"));
         assertThat(PostgresOutcomes.silent(mute)).isTrue();
-        assertThat(PostgresOutcomes.nobodyListens(mute)).isFalse();
+        assertThat(PostgresOutcomes.connectionRefused(mute)).isFalse();
         assertThat(PostgresOutcomes.silent(closed)).isFalse();
-        assertThat(PostgresOutcomes.nobodyListens(closed)).isTrue();
+        assertThat(PostgresOutcomes.connectionRefused(closed)).isTrue();
     }
 
     @Test

@@ -67,7 +67,7 @@ class CommitAccountTest {
                         }
                     }
                 };
-                Verification verification = new Reconciliation(
+                StandbyVerification verification = new Reconciliation(
                                 pair.splitBrain(), PairNode.of(pair), AcknowledgementLookup.NOBODY, lost::addAll, late)
                         .run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();

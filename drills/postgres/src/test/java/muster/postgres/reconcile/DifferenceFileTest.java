@@ -22,9 +22,9 @@ final class DifferenceFileTest {
     @TempDir
     private Path folder;
 
-    private static Difference difference(
-            Change change, @Nullable RowVersion here, @Nullable RowVersion there, @Nullable Commit deletion) {
-        return new Difference("shop", "public.t", List.of("1", "é"), change, here, there, true, deletion);
+    private static RowDifference difference(
+            RowChange change, @Nullable RowVersion here, @Nullable RowVersion there, @Nullable Commit deletion) {
+        return new RowDifference("shop", "public.t", List.of("1", "é"), change, here, there, true, deletion);
     }
 
     @Test
@@ -32,18 +32,18 @@ final class DifferenceFileTest {
         // A byte that is not UTF-8, as RawText decodes it.
         RowVersion odd = new RowVersion(Arrays.asList("\udc80\n", null, ""), 7, null, null);
         RowVersion dated = new RowVersion(List.of("x"), 1L << 40, AT, false);
-        List<Difference> written = List.of(
-                difference(Change.CHANGED_ON_BOTH, odd, dated, null),
-                difference(Change.DELETED_HERE, null, dated, new Commit(9, 1L << 50, AT)));
+        List<RowDifference> written = List.of(
+                difference(RowChange.CHANGED_ON_BOTH, odd, dated, null),
+                difference(RowChange.DELETED_HERE, null, dated, new Commit(9, 1L << 50, AT)));
         Path file = folder.resolve("file");
         try (DifferenceFile differences = new DifferenceFile(file)) {
-            for (Difference each : written) {
+            for (RowDifference each : written) {
                 differences.add(each);
             }
             differences.finish();
         }
 
-        List<Difference> read = new ArrayList<>();
+        List<RowDifference> read = new ArrayList<>();
         DifferenceFile.read(file, TABLE, read::add, (_, _) -> {});
         assertThat(read).isEqualTo(written);
     }
@@ -52,7 +52,7 @@ final class DifferenceFileTest {
     void unfinishedFile_isRefused() throws Exception {
         Path file = folder.resolve("file");
         try (DifferenceFile differences = new DifferenceFile(file)) {
-            differences.add(difference(Change.ONLY_HERE, new RowVersion(List.of("x"), 1, AT, true), null, null));
+            differences.add(difference(RowChange.ONLY_HERE, new RowVersion(List.of("x"), 1, AT, true), null, null));
         }
         assertThatThrownBy(() -> DifferenceFile.read(file, TABLE, _ -> {}, (_, _) -> {}))
                 .isInstanceOf(EOFException.class);

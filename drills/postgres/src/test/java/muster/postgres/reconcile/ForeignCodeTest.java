@@ -148,7 +148,7 @@ class ForeignCodeTest {
                     .containsExactlyInAnyOrder("public.indexed", "public.loose");
 
             try (StepJournal journal = pair.begin(state, "p2")) {
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair, _ -> {}).run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 inspect(pair);

@@ -33,7 +33,7 @@ class KilledAtEachStepTest {
             }
 
             try (StepJournal journal = unfinished()) {
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair).run(journal);
 
                 assertThat(verification.holds()).as(verification.toString()).isTrue();

@@ -44,7 +44,7 @@ class LostCommitsTest {
             assertThat(lostWith(findings, "p2")).isEmpty();
 
             try (StepJournal journal = pair.begin(state, "p2")) {
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair).run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 assertThat(salvaged(journal)).contains("VALUES ('9500', 'waits')");
@@ -78,7 +78,7 @@ class LostCommitsTest {
                 assertThat(pair.first().ask("SELECT pg_is_in_recovery()")).containsExactly("f");
 
                 List<Unsalvageable> given = new ArrayList<>();
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair, given::addAll).run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 assertThat(given).extracting(Unsalvageable::name).containsExactly("order 7");

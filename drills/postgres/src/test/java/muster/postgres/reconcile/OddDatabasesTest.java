@@ -80,7 +80,7 @@ class OddDatabasesTest {
 
             try (StepJournal journal = pair.begin(state, "p2")) {
                 List<Unsalvageable> lost = new ArrayList<>();
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair, lost::addAll).run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 assertThat(lost)
@@ -158,7 +158,7 @@ class OddDatabasesTest {
     private static String ask(TestServer server, String database, String query) throws SQLException {
         try (Connection connection = connect(server, database);
                 Statement statement = connection.createStatement();
-                ResultSet row = SingleRow.one(statement, query)) {
+                ResultSet row = SingleRowQuery.one(statement, query)) {
             return row.getString(1);
         }
     }

@@ -108,7 +108,7 @@ final class PairNode implements LosingNode {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return "pg_basebackup made it anew";
+        return "pg_basebackup copied it again";
     }
 
     @Override

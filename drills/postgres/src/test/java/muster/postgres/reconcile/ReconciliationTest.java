@@ -28,9 +28,9 @@ class ReconciliationTest {
                     ReconciliationTest::nothingMayBeLost,
                     new Silent());
             try (StepJournal journal = pair.begin(state, "p2")) {
-                Verification verification = reconciliation.run(journal);
+                StandbyVerification verification = reconciliation.run(journal);
 
-                assertThat(verification.proofs()).allMatch(proof -> proof.result() == Verification.Result.HOLDS);
+                assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
                 assertThat(journal.done(ReconcileStep.RETURN).orElseThrow())
                         .startsWith("pg_rewind: ")
                         .contains("Done!");
@@ -41,7 +41,8 @@ class ReconciliationTest {
                 Path folder = Path.of(salvage.folder());
                 List<String> csv = Files.readAllLines(folder.resolve("muster/public.t.csv"));
                 assertThat(csv.getFirst())
-                        .isEqualTo("muster_change,muster_key,muster_transaction,muster_committed,muster_told,id,words");
+                        .isEqualTo(
+                                "muster_change,muster_key,muster_transaction,muster_committed,muster_client_outcome,id,words");
                 assertThat(csv)
                         .filteredOn(line -> line.startsWith("only here,9001,"))
                         .singleElement()
@@ -79,7 +80,7 @@ class ReconciliationTest {
     void olderTimeline_canWin() throws Exception {
         try (TestPair pair = split();
                 StepJournal journal = pair.begin(state, "p1")) {
-            Verification verification = reconciliation(pair).run(journal);
+            StandbyVerification verification = reconciliation(pair).run(journal);
 
             assertThat(verification.holds()).as(verification.toString()).isTrue();
             assertThat(pair.second().ask("SELECT id FROM t WHERE id > 9000 ORDER BY id"))
@@ -118,11 +119,11 @@ class ReconciliationTest {
     void withoutRewind_theLoserIsCopiedFromTheWinner() throws Exception {
         try (TestPair pair = split("wal_log_hints = off");
                 StepJournal journal = pair.begin(state, "p2")) {
-            Verification verification = reconciliation(pair).run(journal);
+            StandbyVerification verification = reconciliation(pair).run(journal);
 
             assertThat(journal.done(ReconcileStep.RETURN).orElseThrow())
                     .contains("changes of hint bits are in the log (p1: wal_log_hints is off, data checksums are off)")
-                    .contains("pg_basebackup made it anew");
+                    .contains("pg_basebackup copied it again");
             assertThat(verification.holds()).as(verification.toString()).isTrue();
         }
     }

@@ -57,16 +57,17 @@ class SplitBrainTest {
 
             assertThat(counts(findings, "public.accounts"))
                     .isEqualTo(new TreeMap<>(Map.of(
-                            Change.ONLY_HERE, 1L,
-                            Change.ONLY_THERE, 1L,
-                            Change.CHANGED_HERE, 10L,
-                            Change.CHANGED_THERE, 1L,
-                            Change.CHANGED_ON_BOTH, 2L,
-                            Change.DELETED_HERE, 2L,
-                            Change.DELETED_THERE, 1L,
-                            Change.DELETED_HERE_CHANGED_THERE, 1L,
-                            Change.CHANGED_HERE_DELETED_THERE, 1L)));
-            assertThat(counts(findings, "public.odd \"name")).isEqualTo(new TreeMap<>(Map.of(Change.CHANGED_HERE, 1L)));
+                            RowChange.ONLY_HERE, 1L,
+                            RowChange.ONLY_THERE, 1L,
+                            RowChange.CHANGED_HERE, 10L,
+                            RowChange.CHANGED_THERE, 1L,
+                            RowChange.CHANGED_ON_BOTH, 2L,
+                            RowChange.DELETED_HERE, 2L,
+                            RowChange.DELETED_THERE, 1L,
+                            RowChange.DELETED_HERE_CHANGED_THERE, 1L,
+                            RowChange.CHANGED_HERE_DELETED_THERE, 1L)));
+            assertThat(counts(findings, "public.odd \"name"))
+                    .isEqualTo(new TreeMap<>(Map.of(RowChange.CHANGED_HERE, 1L)));
             assertThat(findings.sides().getFirst().timeline()).isEqualTo(1);
             assertThat(findings.sides().getLast().timeline()).isEqualTo(2);
             assertThat(findings.sides().getFirst().transactions()).isEqualTo(11);
@@ -103,7 +104,7 @@ class SplitBrainTest {
             SplitBrainReport findings = pair.splitBrain().inspect(progress::add).orElseThrow();
 
             assertThat(counts(findings, "public.large"))
-                    .isEqualTo(new TreeMap<>(Map.of(Change.CHANGED_HERE, 3L, Change.ONLY_HERE, 1L)));
+                    .isEqualTo(new TreeMap<>(Map.of(RowChange.CHANGED_HERE, 3L, RowChange.ONLY_HERE, 1L)));
             assertThat(progress.stream()
                             .map(ComparisonProgress::data)
                             .filter(data -> data.bytes() > 0 && data.bytes() < data.size()))
@@ -112,8 +113,8 @@ class SplitBrainTest {
         }
     }
 
-    private static Map<Change, Long> counts(SplitBrainReport findings, String table) {
-        Map<Change, Long> counts = new TreeMap<>();
+    private static Map<RowChange, Long> counts(SplitBrainReport findings, String table) {
+        Map<RowChange, Long> counts = new TreeMap<>();
         List<SplitBrainReport.TableChanges> found = findings.tables().stream()
                 .filter(each -> each.table().equals(table))
                 .toList();

@@ -98,17 +98,17 @@ class UnusableServersTest {
                             "CHECKPOINT");
             SplitBrainReport findings = pair.splitBrain().inspect(_ -> {}).orElseThrow();
             assertThat(findings.sides().getFirst().unreadable()).matches("the WAL file [0-9A-F]{24} is gone");
-            assertThat(findings.tables().getFirst().rows()).anyMatch(count -> count.change() == Change.UNKNOWN);
+            assertThat(findings.tables().getFirst().rows()).anyMatch(count -> count.change() == RowChange.UNKNOWN);
             try (StepJournal journal = pair.begin(state, "p2")) {
                 List<Unsalvageable> given = new ArrayList<>();
-                Verification verification =
+                StandbyVerification verification =
                         ReconciliationTest.reconciliation(pair, given::addAll).run(journal);
                 assertThat(verification.holds()).as(verification.toString()).isTrue();
                 assertThat(given)
                         .extracting(Unsalvageable::kind)
                         .as("nobody can tell what was committed")
                         .containsExactly(Unsalvageable.Kind.UNREADABLE_LOG);
-                assertThat(journal.done(ReconcileStep.RETURN).orElseThrow()).contains("pg_basebackup made it anew");
+                assertThat(journal.done(ReconcileStep.RETURN).orElseThrow()).contains("pg_basebackup copied it again");
             }
         }
     }

@@ -56,7 +56,7 @@ class WalVersionsTest {
                             .filter(table -> table.table().equals("public.t"))
                             .flatMap(table -> table.rows().stream())
                             .collect(Collectors.toMap(SplitBrainReport.Count::change, SplitBrainReport.Count::rows)))
-                    .isEqualTo(Map.of(Change.ONLY_HERE, 22L, Change.DELETED_HERE, 1L, Change.ONLY_THERE, 1L));
+                    .isEqualTo(Map.of(RowChange.ONLY_HERE, 22L, RowChange.DELETED_HERE, 1L, RowChange.ONLY_THERE, 1L));
         }
     }
 

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.List;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
-import muster.postgres.wal.Ancestry;
+import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 
 /** Makes answers of servers for tests without servers. All of them belong to one cluster and have written 1000 bytes. */
@@ -17,7 +17,7 @@ final class TestReply {
     private boolean recovering;
     private boolean readOnly;
     private long oldest;
-    private Ancestry ancestry = new Ancestry(1, List.of());
+    private TimelineHistory ancestry = new TimelineHistory(1, List.of());
     private long written = WRITTEN;
     private ReplayState.@Nullable Stream stream;
     private ServerFacts.Commits commits = new ServerFacts.Commits(0, 0, "", "on");
@@ -42,7 +42,7 @@ final class TestReply {
     }
 
     TestReply on(int timeline, long fork) {
-        ancestry = new Ancestry(timeline, List.of(new Ancestry.TimelineSwitch(timeline - 1, fork)));
+        ancestry = new TimelineHistory(timeline, List.of(new TimelineHistory.TimelineSwitch(timeline - 1, fork)));
         if (stream != null) {
             stream = new ReplayState.Stream(stream.sender(), timeline);
         }
@@ -107,12 +107,12 @@ final class TestReply {
     }
 
     /** A server that did not report its status. */
-    static ServerReply failed(String address, Contact contact, String message) {
+    static ServerReply failed(String address, Reachability contact, String message) {
         return new ServerReply(
                 member(address),
                 null,
                 new ServerFailure(
-                        contact, message, contact == Contact.NO_ANSWER ? null : Suggestion.of("change the login")),
+                        contact, message, contact == Reachability.NO_ANSWER ? null : Suggestion.of("change the login")),
                 List.of(InetAddress.ofLiteral(address)),
                 1,
                 null);

@@ -65,7 +65,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
     void requireAnswers(HostsStatus status) {
         ClusterStatus etcd = status.etcd();
         if (etcd != null && etcd.exit() == 3) {
-            String why = etcdWords(etcd);
+            String why = describeEtcd(etcd);
             if (!entered && why.contains(REFUSED)) {
                 throw new UserException(
                         ErrorMessage.of("site-unreachable", "cannot add %s: no etcd member answers: %s", name, why),
@@ -99,11 +99,11 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
     /**
      * Requires that {@code --etcd} lists all members of one cluster, because the predictions depend on the size of the quorum.
      *
-     * @param teller the URL of the member that returned the member list
+     * @param reporter the URL of the member that returned the member list
      * @param listed the member list
      * @param identities the ID that each member reports; empty for members that do not answer
      */
-    void requireAll(String teller, List<ListedEtcdMember> listed, List<String> identities) {
+    void requireAll(String reporter, List<ListedEtcdMember> listed, List<String> identities) {
         Map<String, String> known = new HashMap<>();
         for (int i = 0; i < identities.size(); i++) {
             String identity = identities.get(i);
@@ -129,7 +129,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
                                 "cannot add %s: %s belongs to a different cluster than %s",
                                 name,
                                 url,
-                                teller),
+                                reporter),
                         urls(listed));
             }
         }
@@ -171,7 +171,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
     }
 
     /** Describes the members' states and prints equal states once. Replaces the names of etcdctl's flags with those of this command. */
-    private String etcdWords(ClusterStatus etcd) {
+    private String describeEtcd(ClusterStatus etcd) {
         Map<String, List<String>> words = new LinkedHashMap<>();
         for (int i = 0; i < etcd.members().size(); i++) {
             String output = etcd.members().get(i).state().replaceAll("--(cacert|cert|key)\\b", "--etcd-$1");

@@ -63,8 +63,8 @@ public final class HostRegistration {
     public Registered add(String name, PlainHosts named, @Nullable Path ssh) throws InterruptedException {
         PlainHosts typed = ssh == null ? named : named.on(machineIds(named, ssh));
         try (NodeAccess access = HostCluster.nodeAccess(context, entry(name, typed, ssh))) {
-            HostEndpoints ways = new HostEndpoints(access);
-            PlainHosts found = typed.with(ways.found(typed.etcd()), 0);
+            HostEndpoints hostEndpoints = new HostEndpoints(access);
+            PlainHosts found = typed.with(hostEndpoints.found(typed.etcd()), 0);
             HostRefusal refusal = new HostRefusal(name, found, ssh != null);
             HostsStatus status;
             try (HostStatusCollector collector = new HostStatusCollector(context, entry(name, found, ssh))) {
@@ -73,7 +73,8 @@ public final class HostRegistration {
             }
             refusal.requireAnswers(status);
             refusal.requireReadable(status);
-            SiteEntry entry = entry(name, found.etcd().isEmpty() ? found : withPeers(found, ways, refusal), ssh);
+            SiteEntry entry =
+                    entry(name, found.etcd().isEmpty() ? found : withPeers(found, hostEndpoints, refusal), ssh);
             context.registry().put(entry);
             return new Registered(entry, notices(found, status));
         }
@@ -118,9 +119,9 @@ public final class HostRegistration {
         return new SiteEntry(name, null, null, ssh == null ? null : ssh.toString(), false, null, hosts);
     }
 
-    private static PlainHosts withPeers(PlainHosts hosts, HostEndpoints ways, HostRefusal refusal)
+    private static PlainHosts withPeers(PlainHosts hosts, HostEndpoints hostEndpoints, HostRefusal refusal)
             throws InterruptedException {
-        List<Member> members = ways.members(hosts.etcd(), _ -> true);
+        List<Member> members = hostEndpoints.members(hosts.etcd(), _ -> true);
         try (EtcdStore store = new EtcdStore(members, HostCluster.access(hosts))) {
             List<String> identities = identities(store, members);
             for (int i = 0; i < members.size(); i++) {

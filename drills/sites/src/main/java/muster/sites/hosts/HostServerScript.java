@@ -32,17 +32,17 @@ public record HostServerScript(Site site, ShellCommand command) {
     private static final int REFUSED = 3;
 
     /** Returns the command for one verb. The head of the script lists the verbs. */
-    public static ShellCommand command(String verb, Member server, String... words) {
+    public static ShellCommand command(String verb, Member server, String... arguments) {
         return ShellCommand.resource(HostPostgresSite.class, "host-server.sh", verb, server.node())
-                .with(words)
+                .with(arguments)
                 .including(ShellCommand.resource(HostPostgresSite.class, "host-rejoin.sh"))
                 .including(ShellCommand.resource(HostPostgresSite.class, "host-copies.sh"))
                 .including(ShellCommand.resource(HostPostgresSite.class, "host-facts.sh"));
     }
 
     /** Runs a verb and returns its result, whether it succeeds or fails. */
-    public Shell.Result run(Member server, String verb, List<String> words) throws InterruptedException {
-        return site.shell(server.node()).run(command(verb, server, words.toArray(String[]::new)), LIMIT);
+    public Shell.Result run(Member server, String verb, List<String> arguments) throws InterruptedException {
+        return site.shell(server.node()).run(command(verb, server, arguments.toArray(String[]::new)), LIMIT);
     }
 
     /**
@@ -52,13 +52,13 @@ public record HostServerScript(Site site, ShellCommand command) {
      * @throws UserException if the operator must correct something first
      * @throws ClusterException if it fails
      */
-    public String done(Member server, String verb, String... words) throws InterruptedException {
-        return done(server, verb, List.of(words));
+    public String done(Member server, String verb, String... arguments) throws InterruptedException {
+        return done(server, verb, List.of(arguments));
     }
 
     /** Does the same with a list of arguments. */
-    public String done(Member server, String verb, List<String> words) throws InterruptedException {
-        Shell.Result result = run(server, verb, words);
+    public String done(Member server, String verb, List<String> arguments) throws InterruptedException {
+        Shell.Result result = run(server, verb, arguments);
         if (result.exit() == REFUSED) {
             throw new UserException(
                     ErrorMessage.of("script-failed", "%s", result.errorText()),

@@ -63,7 +63,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
          * @throws UserException if the primary refuses the server's host
          */
         public ConnectionString superuser(Member server) throws InterruptedException {
-            ConnectionString login = with(way(server), new StandbySource(primary, access).login())
+            ConnectionString login = with(upstream(server), new StandbySource(primary, access).login())
                     .with("require_auth", NO_PASSWORD_SENT);
             refusal(server, login, "sql").ifPresent(refused -> {
                 throw refused;
@@ -71,7 +71,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             return login;
         }
 
-        private ConnectionString way(Member server) throws InterruptedException {
+        private ConnectionString upstream(Member server) throws InterruptedException {
             return ConnectionString.empty().with("host", address(server)).with("port", String.valueOf(place.port()));
         }
 
@@ -83,10 +83,10 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
          */
         public UpstreamLogin from(Member server) throws InterruptedException {
             StandbySource source = new StandbySource(primary, access);
-            ConnectionString way = way(server);
+            ConnectionString upstream = upstream(server);
             List<UserException> refusals = new ArrayList<>();
             for (ConnectionString known : known(server, source)) {
-                ConnectionString replication = with(way, known);
+                ConnectionString replication = with(upstream, known);
                 Optional<UserException> refused = source.mayReplicate(known.get("user"))
                         ? refusal(server, replication, "replication")
                         : Optional.of(new UserException(
@@ -106,9 +106,9 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             throw refusals.getFirst();
         }
 
-        private static ConnectionString with(ConnectionString way, ConnectionString login) {
+        private static ConnectionString with(ConnectionString upstream, ConnectionString login) {
             ConnectionString all = login.without(ANOTHER_SERVERS);
-            return all.with("host", way.get("host")).with("port", way.get("port"));
+            return all.with("host", upstream.get("host")).with("port", upstream.get("port"));
         }
 
         /** Prefers the address that the operator gave. It may be a tunnel's or the loopback's, which the host cannot use. */

@@ -93,7 +93,7 @@ public final class K3sLabSite {
                         ErrorMessage.of(
                                 "lab-api-unreachable",
                                 "the K3s servers are up, but this machine cannot reach their API: %s",
-                                snapshot.apiWords()),
+                                snapshot.apiDescription()),
                         Suggestion.of(
                                 "check this machine's firewall rules for %s: nft list ruleset",
                                 lab.facts().link()));
@@ -121,7 +121,7 @@ public final class K3sLabSite {
                 ErrorMessage.of(
                         "lab-already-up",
                         "a lab with %s is already up",
-                        lab.facts().shape().describe()),
+                        lab.facts().spec().describe()),
                 "muster lab down, then run this command again");
     }
 }

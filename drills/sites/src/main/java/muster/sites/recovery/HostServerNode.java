@@ -29,7 +29,7 @@ import muster.sites.registry.PlainHosts;
 final class HostServerNode implements LosingNode {
 
     /** How long a starting server may go without progress in its recovery. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final int REFUSED = 9;
@@ -188,9 +188,9 @@ final class HostServerNode implements LosingNode {
     }
 
     private Attempt rewind(Member server, boolean dryRun) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(dryRun ? "dry-run" : "run"));
-        words.addAll(superuser(server).variables());
-        Shell.Result result = script.run(server, "rewind-to", words);
+        List<String> arguments = new ArrayList<>(List.of(dryRun ? "dry-run" : "run"));
+        arguments.addAll(superuser(server).variables());
+        Shell.Result result = script.run(server, "rewind-to", arguments);
         if (!result.ok() && result.exit() != REFUSED) {
             throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
@@ -205,16 +205,16 @@ final class HostServerNode implements LosingNode {
     private String reseed(Member server) throws InterruptedException {
         UpstreamLogin login = login(server);
         source.createSlot(login.slot());
-        List<String> words = new ArrayList<>(List.of(login.slot()));
-        words.addAll(login.replication().variables());
-        return script.done(server, "copy-of", words);
+        List<String> arguments = new ArrayList<>(List.of(login.slot()));
+        arguments.addAll(login.replication().variables());
+        return script.done(server, "copy-of", arguments);
     }
 
     /** The copy is made from the winner, because standbys often accept no connection for replication. */
     @Override
     public TrialServer trial() {
-        return new ServerTrial((verb, words) -> {
-            List<String> all = new ArrayList<>(words);
+        return new ServerTrial((verb, arguments) -> {
+            List<String> all = new ArrayList<>(arguments);
             if (verb.equals("trial-begin")) {
                 check(loser);
                 all.add(superuser(loser).get("user"));
@@ -282,7 +282,7 @@ final class HostServerNode implements LosingNode {
     /** Waits until a server that was started reaches a state. Fails if it ends, or if its recovery makes no progress. */
     private void await(Member server, Predicate<StandbyState> wanted) throws InterruptedException {
         String progress = "";
-        long giveUp = System.nanoTime() + PATIENCE.toNanos();
+        long giveUp = System.nanoTime() + WAIT_LIMIT.toNanos();
         while (true) {
             Optional<StandbyState> state = StandbyState.ask(server, access);
             if (state.filter(wanted).isPresent()) {
@@ -291,7 +291,7 @@ final class HostServerNode implements LosingNode {
             String now = script.done(server, "runs");
             if (!now.equals(progress)) {
                 progress = now;
-                giveUp = System.nanoTime() + PATIENCE.toNanos();
+                giveUp = System.nanoTime() + WAIT_LIMIT.toNanos();
             }
             if (System.nanoTime() > giveUp) {
                 throw new ClusterException(ErrorMessage.of(

@@ -124,9 +124,9 @@ public final class KeptCopies {
      * @param arguments the arguments for psql
      */
     public List<String> open(KeptCopy copy, boolean terminal, List<String> arguments) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(PREFIX + copy.name()));
-        words.addAll(arguments);
-        return servers.entrance().command(member(copy), terminal, "open", words);
+        List<String> all = new ArrayList<>(List.of(PREFIX + copy.name()));
+        all.addAll(arguments);
+        return servers.interactive().command(member(copy), terminal, "open", all);
     }
 
     /** Deletes a copy. */
@@ -141,9 +141,9 @@ public final class KeptCopies {
                 .orElseThrow();
     }
 
-    private String run(Member member, String verb, String... words) throws InterruptedException {
+    private String run(Member member, String verb, String... arguments) throws InterruptedException {
         Shell.Result result =
-                servers.site().shell(member.node()).run(servers.commands().of(verb, member, words), LIMIT);
+                servers.site().shell(member.node()).run(servers.commands().of(verb, member, arguments), LIMIT);
         if (!result.ok()) {
             throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }

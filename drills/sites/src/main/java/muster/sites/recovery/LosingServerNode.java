@@ -29,7 +29,7 @@ final class LosingServerNode implements LosingNode {
     @FunctionalInterface
     interface Commands {
         /** Returns the command for one verb of {@code server.sh}, with the arguments after the server's name. */
-        ShellCommand of(String verb, Member server, String... words);
+        ShellCommand of(String verb, Member server, String... arguments);
     }
 
     LosingServerNode(ReconciledServers servers, String loser, String winner) {
@@ -87,11 +87,11 @@ final class LosingServerNode implements LosingNode {
 
     @Override
     public Attempt rewind(boolean dryRun) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(winner.name()));
+        List<String> arguments = new ArrayList<>(List.of(winner.name()));
         if (dryRun) {
-            words.add("--dry-run");
+            arguments.add("--dry-run");
         }
-        Shell.Result result = run(loser, "rewind-to", words);
+        Shell.Result result = run(loser, "rewind-to", arguments);
         if (!result.ok() && result.exit() != REFUSED) {
             throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.describe()));
         }
@@ -105,25 +105,25 @@ final class LosingServerNode implements LosingNode {
 
     @Override
     public TrialServer trial() {
-        return new ServerTrial((verb, words) -> run(loser, verb, words));
+        return new ServerTrial((verb, arguments) -> run(loser, verb, arguments));
     }
 
     @Override
     public String follow() throws InterruptedException {
         String follows = done("standby-of", winner.name());
-        StringBuilder company = new StringBuilder(follows);
+        StringBuilder summary = new StringBuilder(follows);
         // Standbys that followed the loser past the fork also have rows of its branch, and must rejoin the winner. They
         // have no rows of that branch that the loser did not have.
         for (Member other : site.members()) {
             if (!other.equals(loser) && !other.equals(winner)) {
-                company.append("; ").append(describe(run(other, "rejoin", List.of())));
+                summary.append("; ").append(describe(run(other, "rejoin", List.of())));
             }
         }
-        return company.toString();
+        return summary.toString();
     }
 
-    private String done(String verb, String... words) throws InterruptedException {
-        return describe(run(loser, verb, List.of(words)));
+    private String done(String verb, String... arguments) throws InterruptedException {
+        return describe(run(loser, verb, List.of(arguments)));
     }
 
     private static String describe(Shell.Result result) {
@@ -134,8 +134,8 @@ final class LosingServerNode implements LosingNode {
         return result.describe();
     }
 
-    private Shell.Result run(Member server, String verb, List<String> words) throws InterruptedException {
+    private Shell.Result run(Member server, String verb, List<String> arguments) throws InterruptedException {
         return site.shell(server.node())
-                .run(commands.of(verb, server, words.toArray(String[]::new)), HostServerScript.LIMIT);
+                .run(commands.of(verb, server, arguments.toArray(String[]::new)), HostServerScript.LIMIT);
     }
 }

@@ -68,9 +68,9 @@ final class ReconciledHosts {
             throws InterruptedException {
         boolean opened = false;
         try {
-            HostEndpoints ways = new HostEndpoints(access);
-            List<PlainHosts.Server> found = ways.found(places.find());
-            List<Member> members = ways.members(found, _ -> true);
+            HostEndpoints hostEndpoints = new HostEndpoints(access);
+            List<PlainHosts.Server> found = hostEndpoints.found(places.find());
+            List<Member> members = hostEndpoints.members(found, _ -> true);
             Map<Member, PlainHosts.Server> hosts = new LinkedHashMap<>();
             List<PostgresHost> servers = new ArrayList<>();
             for (int i = 0; i < found.size(); i++) {
@@ -91,10 +91,10 @@ final class ReconciledHosts {
                     site,
                     login,
                     HostServerScript::command,
-                    (member, terminal, verb, words) -> access.enter(
+                    (member, terminal, verb, arguments) -> access.enter(
                             member.node(),
                             terminal,
-                            HostServerScript.command(verb, member, login.user()).with(words)),
+                            HostServerScript.command(verb, member, login.user()).with(arguments)),
                     command,
                     hosts);
         } finally {

@@ -30,7 +30,7 @@ import muster.sites.registry.SiteFaultPolicy;
  * @param site the site with the servers
  * @param access the credentials for the servers
  * @param commands creates the commands for one server
- * @param entrance creates local commands that pass this process's terminal to a server's machine
+ * @param interactive creates local commands that pass this process's terminal to a server's machine
  * @param command the command that reconciles these servers, such as {@code muster reconcile --site NAME}
  * @param hosts the addresses of servers on plain hosts; empty for others
  */
@@ -38,7 +38,7 @@ public record ReconciledServers(
         Site site,
         PostgresAccess access,
         LosingServerNode.Commands commands,
-        ServerEntrance entrance,
+        InteractiveServerCommands interactive,
         ShellCommand command,
         Map<Member, PlainHosts.Server> hosts)
         implements AutoCloseable {
@@ -63,9 +63,9 @@ public record ReconciledServers(
         return new ReconciledServers(
                 site,
                 PostgresAccess.lab(),
-                (verb, member, words) -> site.serverCommand(verb, member.name(), words),
-                (member, _, verb, words) ->
-                        lab.enter(member.name(), site.serverCommand(verb, member.name(), words.toArray(String[]::new))),
+                (verb, member, arguments) -> site.serverCommand(verb, member.name(), arguments),
+                (member, _, verb, arguments) -> lab.enter(
+                        member.name(), site.serverCommand(verb, member.name(), arguments.toArray(String[]::new))),
                 COMMAND,
                 Map.of());
     }
@@ -96,7 +96,7 @@ public record ReconciledServers(
                 site,
                 reached.access(),
                 site::serverCommand,
-                (member, terminal, verb, words) -> kubectl(entry, set, terminal, member, verb, words),
+                (member, terminal, verb, arguments) -> kubectl(entry, set, terminal, member, verb, arguments),
                 command(name, set),
                 Map.of());
     }
@@ -120,7 +120,7 @@ public record ReconciledServers(
     }
 
     private static List<String> kubectl(
-            SiteEntry entry, PodSet set, boolean terminal, Member member, String verb, List<String> words) {
+            SiteEntry entry, PodSet set, boolean terminal, Member member, String verb, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("kubectl", "--kubeconfig=" + entry.kubeconfig()));
         if (entry.context() != null) {
             command.add("--context=" + entry.context());
@@ -128,7 +128,7 @@ public record ReconciledServers(
         command.addAll(
                 List.of("exec", terminal ? "-it" : "-i", "--namespace=" + set.namespace(), member.name(), "--", "sh"));
         command.addAll(List.of("/muster/server.sh", verb, member.name()));
-        command.addAll(words);
+        command.addAll(arguments);
         return command;
     }
 

@@ -81,7 +81,7 @@ public abstract sealed class RecoverableCluster permits RecoverableSite, Unregis
                 null,
                 access,
                 FaultPolicy.inspecting(),
-                ManualStep.nobody(),
+                ManualStep.unattended(),
                 context.state().recoveries());
     }
 }

@@ -23,7 +23,7 @@ final class ServerTrial implements TrialServer {
     /** Runs one verb of the script. */
     @FunctionalInterface
     interface Verbs {
-        Shell.Result run(String verb, List<String> words) throws InterruptedException;
+        Shell.Result run(String verb, List<String> arguments) throws InterruptedException;
     }
 
     @Override

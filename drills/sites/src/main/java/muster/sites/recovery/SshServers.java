@@ -52,25 +52,25 @@ public record SshServers(List<URI> urls, Path configuration) {
 
     /** Returns an id from which {@link #parse} creates the same object. */
     String id() {
-        List<String> words = new ArrayList<>(List.of(PREFIX));
-        urls.stream().map(URI::toString).sorted().forEach(words::add);
-        words.add(configuration.toString());
-        return String.join(" ", words);
+        List<String> arguments = new ArrayList<>(List.of(PREFIX));
+        urls.stream().map(URI::toString).sorted().forEach(arguments::add);
+        arguments.add(configuration.toString());
+        return String.join(" ", arguments);
     }
 
     /** Returns the servers with this id; empty if it is the id of a site. */
     static Optional<SshServers> parse(String id) {
-        String[] words = id.split(" ", -1);
+        String[] arguments = id.split(" ", -1);
         List<URI> urls = new ArrayList<>();
         int at = 1;
-        while (words[0].equals(PREFIX) && at < words.length && words[at].startsWith("postgresql://")) {
-            urls.add(URI.create(words[at]));
+        while (arguments[0].equals(PREFIX) && at < arguments.length && arguments[at].startsWith("postgresql://")) {
+            urls.add(URI.create(arguments[at]));
             at++;
         }
         return urls.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SshServers(
-                        urls, Path.of(id.substring(id.indexOf(words[at - 1]) + words[at - 1].length() + 1))));
+                        urls, Path.of(id.substring(id.indexOf(arguments[at - 1]) + arguments[at - 1].length() + 1))));
     }
 
     /** Returns the command that reconciles these servers. */

@@ -81,7 +81,7 @@ public final class EtcdSiteCommands {
     /** Returns the commands for the lab, whose members this machine reaches through sockets. */
     public static EtcdCommands lab(SiteContext context, Lab lab) {
         EtcdctlOptions options = options(context, EtcdAccess.plaintext());
-        ShellCommand up = lab.facts().shape().command();
+        ShellCommand up = lab.facts().spec().command();
         return new Commands(
                 (_, _) -> healed(context, Suggestion.of("%s", up)),
                 _ -> healed(context, Suggestion.of("muster lab down && %s", up)),

@@ -46,7 +46,7 @@ public final class HostStatusCollector implements AutoCloseable {
     private final SiteEntry entry;
     private final PlainHosts hosts;
     private final @Nullable NodeAccess access;
-    private final HostEndpoints ways;
+    private final HostEndpoints hostEndpoints;
     private final SiteContext context;
     private final @Nullable EtcdStore store;
     private final @Nullable PostgresInspector postgres;
@@ -86,7 +86,7 @@ public final class HostStatusCollector implements AutoCloseable {
         this.entry = entry;
         this.hosts = Objects.requireNonNull(entry.hosts());
         access = HostCluster.nodeAccess(context, entry);
-        ways = new HostEndpoints(access);
+        hostEndpoints = new HostEndpoints(access);
         List<Member> members = HostCluster.members(hosts.etcd());
         store = members.isEmpty() ? null : new EtcdStore(members, HostCluster.access(hosts));
         postgres = hosts.postgres().isEmpty()
@@ -180,9 +180,9 @@ public final class HostStatusCollector implements AutoCloseable {
 
     private static void ask(
             ExecutorService threads, Map<Place, Future<HostSurvey>> asked, NodeAccess access, Place place) {
-        Callable<HostSurvey> question =
+        Callable<HostSurvey> query =
                 () -> HostSurvey.of(place.host(), access.shell(place.host()), place.unit(), place.port());
-        asked.put(place, threads.submit(question));
+        asked.put(place, threads.submit(query));
     }
 
     private static void take(Place place, Future<HostSurvey> answer, Units units) throws InterruptedException {
@@ -207,7 +207,7 @@ public final class HostStatusCollector implements AutoCloseable {
         if (open == null) {
             return null;
         }
-        List<Member> members = ways.members(hosts.etcd(), server -> runs(server, units));
+        List<Member> members = hostEndpoints.members(hosts.etcd(), server -> runs(server, units));
         Etcd known = etcd;
         if (known == null || !known.members().equals(members)) {
             EtcdAccess access = HostCluster.access(hosts);

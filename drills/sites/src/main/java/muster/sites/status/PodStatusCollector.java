@@ -48,7 +48,7 @@ public final class PodStatusCollector implements AutoCloseable {
     private final @Nullable PodSet named;
     private final Map<String, Asked> asked = new HashMap<>();
     private @Nullable URI server;
-    private @Nullable PodTunnels ways;
+    private @Nullable PodTunnels podTunnels;
 
     /** The servers of a cluster and their inspector, which is reused until the servers change. */
     private record Asked(List<Member> members, RetentionSettings keeping, PostgresInspector inspector) {}
@@ -74,7 +74,7 @@ public final class PodStatusCollector implements AutoCloseable {
                     List.of(),
                     List.of("PostgreSQL in pods: only the API lists pods; on a node: k3s crictl ps --name postgres"));
         }
-        PodTunnels open = ways(api.server());
+        PodTunnels open = podTunnels(api.server());
         PostgresDiscovery seen = open.inspect(api.now());
         List<StatusDocument.Postgres> clusters = new ArrayList<>();
         for (PostgresGroup group : seen.groups()) {
@@ -91,13 +91,13 @@ public final class PodStatusCollector implements AutoCloseable {
         return StatusDocument.of(status, clusters, sharedNodeRisks(status, clusters), unseen);
     }
 
-    private PodTunnels ways(URI answers) {
-        PodTunnels open = ways;
+    private PodTunnels podTunnels(URI answers) {
+        PodTunnels open = podTunnels;
         if (open == null || !answers.equals(server)) {
             close();
             server = answers;
             open = new PodTunnels(cluster.kubeconfig(), answers);
-            ways = open;
+            podTunnels = open;
         }
         return open;
     }
@@ -266,9 +266,9 @@ public final class PodStatusCollector implements AutoCloseable {
     public void close() {
         asked.values().forEach(each -> each.inspector().close());
         asked.clear();
-        if (ways != null) {
-            ways.close();
-            ways = null;
+        if (podTunnels != null) {
+            podTunnels.close();
+            podTunnels = null;
         }
     }
 }

@@ -43,16 +43,16 @@ public interface StatusSource extends AutoCloseable {
     static StatusSource lab(SiteContext context) {
         List<AutoCloseable> opened = new ArrayList<>();
         Lab lab = Lab.require(context.state().lab());
-        LabSpec shape = lab.facts().shape();
+        LabSpec spec = lab.facts().spec();
         EtcdInspector etcd = null;
-        if (shape.has(LabSite.ETCD)) {
+        if (spec.has(LabSite.ETCD)) {
             OpenCluster cluster = context.cluster(LabSite.ETCD);
             opened.add(cluster);
             etcd = new EtcdInspector(
                     Endpoints.of(cluster.site()), (EtcdStore) cluster.store(), EtcdSiteCommands.lab(context, lab));
         }
         PostgresInspector postgres = null;
-        if (shape.has(LabSite.POSTGRES)) {
+        if (spec.has(LabSite.POSTGRES)) {
             OpenCluster cluster = context.cluster(LabSite.POSTGRES);
             opened.add(cluster);
             postgres = new PostgresInspector(
@@ -60,7 +60,7 @@ public interface StatusSource extends AutoCloseable {
                     PostgresAccess.lab(),
                     RetentionSettings.BY_HAND,
                     OperatorCommands.lab(
-                            shape.command(),
+                            spec.command(),
                             () -> !Ledger.openIn(context.state().ledger()).isEmpty()));
             opened.add(postgres);
         }

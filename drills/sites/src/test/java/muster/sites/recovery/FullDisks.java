@@ -18,8 +18,8 @@ import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
 import muster.postgres.reconcile.Reconciliation;
 import muster.postgres.reconcile.SplitBrain;
+import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
-import muster.postgres.reconcile.Verification;
 
 /**
  * Reconciles while disks are full: at the beginning of each step first one disk, then the next. After each refusal the disk has space again, and the
@@ -94,8 +94,8 @@ final class FullDisks implements ReconcileListener {
                 this);
         while (true) {
             try {
-                Verification verification = reconciliation.run(journal);
-                assertThat(verification.proofs()).allMatch(proof -> proof.result() == Verification.Result.HOLDS);
+                StandbyVerification verification = reconciliation.run(journal);
+                assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
                 assertThat(journal.tried()).isTrue();
                 break;
             } catch (ClusterException | UserException e) {

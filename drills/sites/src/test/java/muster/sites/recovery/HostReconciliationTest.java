@@ -25,8 +25,8 @@ import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
 import muster.postgres.reconcile.Reconciliation;
 import muster.postgres.reconcile.SplitBrain;
+import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
-import muster.postgres.reconcile.Verification;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import org.junit.jupiter.api.AfterEach;
@@ -147,12 +147,12 @@ final class HostReconciliationTest {
         Steps steps = new Steps();
         Map<ReconcileStep, String> done = steps.done;
 
-        Verification verification;
+        StandbyVerification verification;
         try (StepJournal journal = begin(folder.resolve("state"))) {
             verification = reconciliation(steps).run(journal);
         }
 
-        assertThat(verification.proofs()).allMatch(proof -> proof.result() == Verification.Result.HOLDS);
+        assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
         assertThat(done.get(ReconcileStep.RETURN)).startsWith("pg_rewind: ");
         assertThat(done.get(ReconcileStep.TRY)).startsWith("applied to a copy of the winner's data");
         assertThat(loser.sql("SELECT count(*) FROM t WHERE id > 3000")).isEqualTo("0");

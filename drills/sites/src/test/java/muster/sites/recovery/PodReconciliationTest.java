@@ -27,8 +27,8 @@ import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
 import muster.postgres.reconcile.Reconciliation;
 import muster.postgres.reconcile.SplitBrain;
+import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
-import muster.postgres.reconcile.Verification;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -179,7 +179,7 @@ final class PodReconciliationTest {
                         @Override
                         public void done(ReconcileStep step, String text) {}
                     });
-            Optional<Verification> verification = Optional.empty();
+            Optional<StandbyVerification> verification = Optional.empty();
             while (verification.isEmpty()) {
                 try {
                     verification = Optional.of(reconciliation.run(journal));

@@ -60,7 +60,8 @@ class RecoverableSiteTest {
                 users: [{name: ann, user: {token: t}}]
                 contexts: [{name: home, context: {cluster: home, user: ann}}]
                 """);
-        SiteContext context = new SiteContext(new StateFolder(folder.resolve("state")), Map.of(), ManualStep.nobody());
+        SiteContext context =
+                new SiteContext(new StateFolder(folder.resolve("state")), Map.of(), ManualStep.unattended());
         context.registry()
                 .remember(
                         "home",

@@ -44,8 +44,8 @@ public final class AlertReplay {
     private static final Pattern LABEL = Pattern.compile("(?<name>[a-z_]+)=\"(?<value>(?:[^\"\\\\]|\\\\.)*)\"");
 
     private final RuleSet rules;
-    private final Intervals intervals;
-    private final Replay replay;
+    private final PrometheusIntervals intervals;
+    private final PromtoolInput replay;
     private final Path folder;
 
     /**
@@ -55,11 +55,11 @@ public final class AlertReplay {
      * @param metrics the run's metrics
      * @param folder an empty folder for promtool's input files
      */
-    public AlertReplay(RuleSet rules, Intervals intervals, Report report, SampleSet metrics, Path folder) {
+    public AlertReplay(RuleSet rules, PrometheusIntervals intervals, Report report, SampleSet metrics, Path folder) {
         this.rules = rules;
         this.intervals = intervals;
-        this.replay =
-                new Replay(metrics, broken(report.evidence()), report.findings().endNanos(), intervals.scrape());
+        this.replay = new PromtoolInput(
+                metrics, broken(report.evidence()), report.findings().endNanos(), intervals.scrape());
         this.folder = folder;
     }
 
@@ -81,7 +81,7 @@ public final class AlertReplay {
         return new Interval(fault.fromNanos(), Math.max(fault.fromNanos(), recovery));
     }
 
-    private record Firing(String alert, Replay.Variant way, Duration afterFault) {}
+    private record Firing(String alert, PromtoolInput.Variant variant, Duration afterFault) {}
 
     /**
      * Evaluates all alerting rules, in their order.
@@ -90,19 +90,19 @@ public final class AlertReplay {
      * @throws InterruptedException if this thread is interrupted
      */
     public List<AlertFinding> findings() throws IOException, InterruptedException {
-        List<Replay.Variant> ways = new ArrayList<>();
+        List<PromtoolInput.Variant> variants = new ArrayList<>();
         for (int phase = 0; phase < PHASES; phase++) {
             Duration offset = intervals.scrape().multipliedBy(phase).dividedBy(PHASES);
-            ways.add(new Replay.Variant(offset, false));
-            ways.add(new Replay.Variant(offset, true));
+            variants.add(new PromtoolInput.Variant(offset, false));
+            variants.add(new PromtoolInput.Variant(offset, true));
         }
         List<String> selectors = rules.expressions().stream()
-                .flatMap(rule -> Selectors.of(rule).stream())
+                .flatMap(rule -> SeriesSelectors.of(rule).stream())
                 .distinct()
                 .toList();
         Path tests = folder.resolve("tests.yaml");
         rules.write(folder.resolve("rules.yaml"));
-        Files.writeString(tests, YAML.writeValueAsString(tests(ways, selectors)));
+        Files.writeString(tests, YAML.writeValueAsString(tests(variants, selectors)));
         List<Firing> firings = new ArrayList<>();
         Set<String> found = new HashSet<>();
         for (Map<String, String> answer : answers(promtool(tests))) {
@@ -110,11 +110,13 @@ public final class AlertReplay {
             if (asked.startsWith("selector ")) {
                 found.add(selectors.get(Integer.parseInt(asked.substring("selector ".length()))));
             } else if (asked.startsWith("way ")) {
-                Replay.Variant way = ways.get(Integer.parseInt(asked.substring("way ".length())));
+                PromtoolInput.Variant variant = variants.get(Integer.parseInt(asked.substring("way ".length())));
                 Duration at =
                         Duration.ofMillis(Math.round(Double.parseDouble(Objects.requireNonNull(answer.get(""))) * 1e3));
                 firings.add(new Firing(
-                        Objects.requireNonNull(answer.get("alertname")), way, at.minus(replay.faultBegins(way))));
+                        Objects.requireNonNull(answer.get("alertname")),
+                        variant,
+                        at.minus(replay.faultBegins(variant))));
             }
         }
         return rules.alerts().stream()
@@ -137,10 +139,10 @@ public final class AlertReplay {
         if (!lasting.isEmpty()) {
             return new AlertFinding.FiresIfItLasts(lasting.size(), lasting.getFirst(), lasting.getLast());
         }
-        if (Selectors.longestLookBack(alert.expression()).compareTo(Replay.LONGEST_LOOK_BACK) > 0) {
+        if (SeriesSelectors.longestLookBack(alert.expression()).compareTo(PromtoolInput.LONGEST_LOOK_BACK) > 0) {
             return new AlertFinding.NotEvaluated("it looks back further than 30 minutes");
         }
-        List<String> selectors = Selectors.of(alert.expression());
+        List<String> selectors = SeriesSelectors.of(alert.expression());
         List<String> without =
                 selectors.stream().filter(selector -> !found.contains(selector)).toList();
         return !selectors.isEmpty() && without.size() == selectors.size()
@@ -151,39 +153,39 @@ public final class AlertReplay {
     /** Returns the delay of the first alert for each scrape offset, the shortest first. */
     private static List<Duration> times(List<Firing> firings, boolean lasting) {
         return firings.stream()
-                .filter(firing -> firing.way().lasting() == lasting)
+                .filter(firing -> firing.variant().lasting() == lasting)
                 .collect(Collectors.toMap(
-                        Firing::way, Firing::afterFault, (one, other) -> one.compareTo(other) < 0 ? one : other))
+                        Firing::variant, Firing::afterFault, (one, other) -> one.compareTo(other) < 0 ? one : other))
                 .values()
                 .stream()
                 .sorted()
                 .toList();
     }
 
-    private ObjectNode tests(List<Replay.Variant> ways, List<String> selectors) {
+    private ObjectNode tests(List<PromtoolInput.Variant> variants, List<String> selectors) {
         ObjectNode file = YAML.createObjectNode();
         file.putArray("rule_files").add("rules.yaml");
         file.put("evaluation_interval", intervals.evaluation().toMillis() + "ms");
         ArrayNode tests = file.putArray("tests");
         Predicate<String> wanted = wanted(selectors);
-        for (int i = 0; i < ways.size(); i++) {
-            Replay.Variant way = ways.get(i);
+        for (int i = 0; i < variants.size(); i++) {
+            PromtoolInput.Variant variant = variants.get(i);
             ObjectNode test = tests.addObject();
             test.put("interval", intervals.scrape().toMillis() + "ms");
             ArrayNode series = test.putArray("input_series");
-            replay.series(way, wanted)
+            replay.series(variant, wanted)
                     .forEach((name, values) ->
                             series.addObject().put("series", name).put("values", values));
             ArrayNode operations = test.putArray("promql_expr_test");
-            String end = replay.length(way).toSeconds() + "s";
+            String end = replay.length(variant).toSeconds() + "s";
             ask(
                     operations,
                     end,
                     "way " + i,
                     "min_over_time(timestamp(ALERTS{alertstate=\"firing\"})[%ds:%dms])"
                             .formatted(
-                                    replay.length(way)
-                                            .minus(Replay.LONGEST_LOOK_BACK)
+                                    replay.length(variant)
+                                            .minus(PromtoolInput.LONGEST_LOOK_BACK)
                                             .toSeconds(),
                                     intervals.evaluation().toMillis()));
             for (int each = 0; i == 0 && each < selectors.size(); each++) {
@@ -208,7 +210,7 @@ public final class AlertReplay {
     private static Predicate<String> wanted(List<String> selectors) {
         Set<String> metrics = new HashSet<>();
         for (String selector : selectors) {
-            String metric = Selectors.metric(selector).orElse(null);
+            String metric = SeriesSelectors.metric(selector).orElse(null);
             if (metric == null) {
                 return series -> true;
             }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules all rules
  * @param intervals the global intervals in its configuration
  */
-public record PrometheusRules(RuleSet rules, Intervals intervals) {
+public record PrometheusRules(RuleSet rules, PrometheusIntervals intervals) {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -60,15 +60,15 @@ public record PrometheusRules(RuleSet rules, Intervals intervals) {
         return rule;
     }
 
-    private static Intervals intervals(URI server) throws InterruptedException {
+    private static PrometheusIntervals intervals(URI server) throws InterruptedException {
         String configuration = ask(server, "/api/v1/status/config").path("yaml").asText();
         try {
             JsonNode global = new YAMLMapper().readTree(configuration).path("global");
-            return new Intervals(
-                    Selectors.duration(global.path("scrape_interval").asText("1m")),
-                    Selectors.duration(global.path("evaluation_interval").asText("1m")));
+            return new PrometheusIntervals(
+                    SeriesSelectors.duration(global.path("scrape_interval").asText("1m")),
+                    SeriesSelectors.duration(global.path("evaluation_interval").asText("1m")));
         } catch (IOException e) {
-            throw strange(server, "its configuration is no YAML", e);
+            throw invalidResponse(server, "its configuration is no YAML", e);
         }
     }
 
@@ -80,17 +80,17 @@ public record PrometheusRules(RuleSet rules, Intervals intervals) {
                     .build();
             HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
             if (answer.statusCode() != 200) {
-                throw strange(server, "it answers %s with %d".formatted(path, answer.statusCode()), null);
+                throw invalidResponse(server, "it answers %s with %d".formatted(path, answer.statusCode()), null);
             }
             return JSON.readTree(answer.body()).path("data");
         } catch (ConnectException e) {
-            throw strange(server, "nothing listens there", e);
+            throw invalidResponse(server, "nothing listens there", e);
         } catch (IOException e) {
-            throw strange(server, ForeignText.line(String.valueOf(e.getMessage())), e);
+            throw invalidResponse(server, ForeignText.line(String.valueOf(e.getMessage())), e);
         }
     }
 
-    private static UserException strange(URI server, String why, @Nullable Throwable cause) {
+    private static UserException invalidResponse(URI server, String why, @Nullable Throwable cause) {
         return new UserException(
                 ErrorMessage.of("not-prometheus", "%s does not answer like a Prometheus server: %s", server, why),
                 Suggestion.of("curl %s", server.resolve("/api/v1/rules")),

@@ -105,8 +105,8 @@ public final class GrafanaAnnotations implements Consumer<JournalEntry>, AutoClo
             Event.FaultIntended fault = Objects.requireNonNull(faults.get(injected.injection()));
             long millis = millis(entry, injected.command().fromNanos());
             begin(fault.injection(), millis, List.of(fault.fault()), fault.fault() + " " + fault.member());
-        } else if (entry.event() instanceof Event.FaultRecovered healed) {
-            end(healed.injection(), millis(entry, healed.command().toNanos()));
+        } else if (entry.event() instanceof Event.FaultRecovered recovered) {
+            end(recovered.injection(), millis(entry, recovered.command().toNanos()));
         } else if (entry.event() instanceof Event.FaultEndedEarly lapsed) {
             end(lapsed.injection(), millis(entry, entry.atNanos()));
         } else if (entry.event() instanceof Event.RunEnded) {

@@ -76,8 +76,8 @@ public final class LiveMetrics implements Consumer<JournalEntry> {
                     state::get);
         } else if (event instanceof Event.FaultInjected injected) {
             set(injected.injection(), 1);
-        } else if (event instanceof Event.FaultRecovered healed) {
-            set(healed.injection(), 0);
+        } else if (event instanceof Event.FaultRecovered recovered) {
+            set(recovered.injection(), 0);
         } else if (event instanceof Event.RunEnded) {
             active.set(0);
         }

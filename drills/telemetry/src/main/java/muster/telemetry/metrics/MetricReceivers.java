@@ -32,7 +32,7 @@ public final class MetricReceivers implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     /** The maximum time for the last report to all receivers, which delays the end of the command. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(2);
 
     private static final String JOB = "muster";
 
@@ -153,7 +153,7 @@ public final class MetricReceivers implements AutoCloseable {
             closing = true;
             notifyAll();
         }
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + WAIT_LIMIT.toNanos();
         for (Thread sender : senders) {
             try {
                 if (!sender.join(Duration.ofNanos(Math.max(1, until - System.nanoTime())))) {

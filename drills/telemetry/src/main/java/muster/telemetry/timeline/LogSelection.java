@@ -45,7 +45,7 @@ final class LogSelection {
                     + "|\\S+: (?:Main process exited, code=.*|Deactivated successfully\\.)");
 
     /** The parts in which otherwise equal lines differ. */
-    private static final Pattern PARTICULARS = Pattern.compile("[0-9a-f]{8,}|[0-9]+");
+    private static final Pattern VARIABLE_PARTS = Pattern.compile("[0-9a-f]{8,}|[0-9]+");
 
     private final Instant since;
     private final Map<String, ServerLog.Line> kept = new LinkedHashMap<>();
@@ -89,15 +89,15 @@ final class LogSelection {
         }
     }
 
-    private void keep(Instant at, String text, boolean trouble) {
+    private void keep(Instant at, String text, boolean problem) {
         if (at.isBefore(since)) {
             return;
         }
         if (NEWS.matcher(text).matches()) {
             kept.put("%d %s".formatted(kept.size(), text), new ServerLog.Line(at, text, 1));
-        } else if (trouble) {
+        } else if (problem) {
             kept.merge(
-                    PARTICULARS.matcher(text).replaceAll("#"),
+                    VARIABLE_PARTS.matcher(text).replaceAll("#"),
                     new ServerLog.Line(at, text, 1),
                     (first, next) -> new ServerLog.Line(first.at(), first.text(), first.times() + 1));
         }

@@ -87,16 +87,20 @@ public final class RunTimeline {
         }
     }
 
-    private @Nullable EventNode acknowledged(OperationList writes, long heardNanos, String what) {
+    private @Nullable EventNode acknowledged(OperationList writes, long lastResponseNanos, String what) {
         int index = IntStream.range(0, writes.size())
-                .filter(each -> writes.returnNanos(each) == heardNanos)
+                .filter(each -> writes.returnNanos(each) == lastResponseNanos)
                 .findFirst()
                 .orElse(-1);
         if (index < 0) {
             return null;
         }
         EventNode event = new EventNode(
-                Source.CLIENT, writes.server(index), what, new Interval(writes.sentNanos(index), heardNanos), null);
+                Source.CLIENT,
+                writes.server(index),
+                what,
+                new Interval(writes.sentNanos(index), lastResponseNanos),
+                null);
         event.after(leaders.of(writes.epoch(index)));
         events.add(event);
         return event;

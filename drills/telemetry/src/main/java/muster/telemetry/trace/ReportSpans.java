@@ -180,16 +180,16 @@ final class ReportSpans {
             if (!fault.recoveryVerified()) {
                 draft.failed("recovery was not verified");
             }
-            SpanContext whole = recorder.record(draft);
-            part(whole, key + " inject", "inject " + name, injected);
-            part(whole, key + " verify", "verify injected " + name, fault.verified());
-            part(whole, key + " recover", "recover " + name, recovered);
+            SpanContext root = recorder.record(draft);
+            part(root, key + " inject", "inject " + name, injected);
+            part(root, key + " verify", "verify injected " + name, fault.verified());
+            part(root, key + " recover", "recover " + name, recovered);
         }
     }
 
-    private void part(SpanContext whole, String key, String name, @Nullable Interval at) {
+    private void part(SpanContext root, String key, String name, @Nullable Interval at) {
         if (at != null) {
-            recorder.record(new SpanDraft(key, name, at).under(whole));
+            recorder.record(new SpanDraft(key, name, at).under(root));
         }
     }
 
@@ -216,14 +216,15 @@ final class ReportSpans {
      * new leader.
      */
     private void leaders(Evidence of, String store) {
-        Terminology words = Terminology.of(store);
+        Terminology terminology = Terminology.of(store);
         List<LeaderTerm> terms = LeaderTerms.of(of).terms();
         for (int i = 1; i < terms.size(); i++) {
             LeaderTerm next = terms.get(i);
             long from = Math.min(terms.get(i - 1).toNanos(), next.fromNanos());
             recorder.record(new SpanDraft(
                             "leader %s %d".formatted(store, next.term()),
-                            "new %s %s: %s %d".formatted(words.leader(), next.leader(), words.term(), next.term()),
+                            "new %s %s: %s %d"
+                                    .formatted(terminology.leader(), next.leader(), terminology.term(), next.term()),
                             span(from, next.fromNanos()))
                     .under(drill)
                     .with("muster.store", store)

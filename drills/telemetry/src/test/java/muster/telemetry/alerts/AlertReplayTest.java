@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Replays the sample run, in which m2 is down from 5 s to 20 s, with real rules that Prometheus evaluates. */
 final class AlertReplayTest {
 
-    private static final Intervals USUAL = new Intervals(Duration.ofSeconds(15), Duration.ofSeconds(15));
+    private static final PrometheusIntervals USUAL =
+            new PrometheusIntervals(Duration.ofSeconds(15), Duration.ofSeconds(15));
     private static final String RULES = """
             groups:
               - name: tried
@@ -50,7 +51,7 @@ final class AlertReplayTest {
     @TempDir
     Path folder;
 
-    private Map<String, AlertFinding.Outcome> outcomes(RuleSet rules, Intervals intervals) throws Exception {
+    private Map<String, AlertFinding.Outcome> outcomes(RuleSet rules, PrometheusIntervals intervals) throws Exception {
         RunFolder run = new RunFolder(Files.createDirectory(folder.resolve("run")));
         try (ChecksummedLog log = ChecksummedLog.open(run.serverMetrics())) {
             for (int second = 0; second < 27; second++) {
@@ -97,7 +98,9 @@ final class AlertReplayTest {
     void shortFault_isMissedInSomePhases() throws Exception {
         Path rules = Files.writeString(
                 folder.resolve("rules.yaml"), "groups: [{name: a, rules: [{alert: AtOnce, expr: up == 0}]}]");
-        assertThat(outcomes(RuleSet.of(List.of(rules)), new Intervals(Duration.ofSeconds(60), Duration.ofSeconds(60)))
+        assertThat(outcomes(
+                                RuleSet.of(List.of(rules)),
+                                new PrometheusIntervals(Duration.ofSeconds(60), Duration.ofSeconds(60)))
                         .get("AtOnce"))
                 .isInstanceOfSatisfying(
                         AlertFinding.Fires.class,
@@ -111,7 +114,8 @@ final class AlertReplayTest {
         try (PrometheusServer server = PrometheusServer.start(
                 folder, data, "global: {scrape_interval: 20s, evaluation_interval: 30s}\nrule_files: [rules.yaml]\n")) {
             PrometheusRules asked = PrometheusRules.of(server.address());
-            assertThat(asked.intervals()).isEqualTo(new Intervals(Duration.ofSeconds(20), Duration.ofSeconds(30)));
+            assertThat(asked.intervals())
+                    .isEqualTo(new PrometheusIntervals(Duration.ofSeconds(20), Duration.ofSeconds(30)));
             assertThat(outcomes(asked.rules(), asked.intervals()))
                     .hasSize(7)
                     .hasEntrySatisfying(
@@ -122,12 +126,12 @@ final class AlertReplayTest {
 
     @Test
     void selectors_areFoundInAllForms() {
-        assertThat(Selectors.of("""
+        assertThat(SeriesSelectors.of("""
                         sum by (job, le) (rate(http_requests_total{code=~"5..|a}"}[5m] offset 1h)) / on (job) group_left (x)
                           sum(up) without (instance) > bool 1e3 and absent(foo) unless {__name__=~"a.*"} # up2
                         """))
                 .containsExactly("http_requests_total{code=~\"5..|a}\"}", "up", "foo", "{__name__=~\"a.*\"}");
-        assertThat(Selectors.longestLookBack("rate(x[5m]) > rate(x[1h30m] offset 2d)"))
+        assertThat(SeriesSelectors.longestLookBack("rate(x[5m]) > rate(x[1h30m] offset 2d)"))
                 .isEqualTo(Duration.ofDays(2));
     }
 }

@@ -26,18 +26,18 @@ final class Register {
         this.clusters = new ValueClusters(ops);
     }
 
-    Decision decide() {
+    LinearizabilityResult decide() {
         int[] readPlaces = new int[ops.size()];
         int count = 0;
         for (int index = 0; index < ops.size(); index++) {
             if (!ops.mutates(index) || comparisonFailed(index)) {
                 readPlaces[count++] = index;
             } else if (!clusters.add(index)) {
-                return new Decision.Unfit("the value %s was written twice to %s"
+                return new LinearizabilityResult.UnsupportedHistory("the value %s was written twice to %s"
                         .formatted(ops.get(index).argument(), key));
             }
         }
-        Decision.Violated wrong = gather(readPlaces, count);
+        LinearizabilityResult.Violated wrong = gather(readPlaces, count);
         if (wrong == null) {
             wrong = chain();
         }
@@ -47,13 +47,13 @@ final class Register {
         List<ValueBlock> blocks = new ArrayList<>();
         wrong = blocks(blocks);
         if (wrong == null) {
-            wrong = Zones.conflict(key, blocks);
+            wrong = ZoneConflictSearch.conflict(key, blocks);
         }
-        return wrong == null ? new Decision.Linearizable(calls, 1) : wrong;
+        return wrong == null ? new LinearizabilityResult.Linearizable(calls, 1) : wrong;
     }
 
     /** Assigns every read to the value that it returned. */
-    private Decision.@Nullable Violated gather(int[] reads, int count) {
+    private LinearizabilityResult.@Nullable Violated gather(int[] reads, int count) {
         for (int i = 0; i < count; i++) {
             int index = reads[i];
             if (!ops.acknowledged(index)) {
@@ -63,19 +63,19 @@ final class Register {
             int value = ops.valueNumber(index);
             if (ops.mutates(index) && value == ops.expectedNumber(index)) {
                 Operation op = ops.get(index);
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key, RegisterViolationText.refusedComparison(op, ObservedValues.value(op)), List.of(op));
             }
             int cluster = clusters.of(value);
             if (cluster == ValueClusters.NONE) {
                 Operation op = ops.get(index);
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key, RegisterViolationText.neverWritten(op, ObservedValues.value(op)), List.of(op));
             }
             if (refused(cluster)) {
                 Operation op = ops.get(index);
                 Operation write = write(cluster);
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key,
                         RegisterViolationText.refusedWrite(op, ObservedValues.value(op), write),
                         List.of(write, op));
@@ -89,7 +89,7 @@ final class Register {
      * Links each successful compare-and-set to the value that it replaced. A compare-and-set with an unknown outcome certainly succeeded if
      * its value was read. Then the value that it replaced was written as well, and so on.
      */
-    private Decision.@Nullable Violated chain() {
+    private LinearizabilityResult.@Nullable Violated chain() {
         ArrayDeque<Integer> surely = new ArrayDeque<>();
         for (int cluster = 1; cluster < clusters.size(); cluster++) {
             if (ops.acknowledged(clusters.write(cluster))) {
@@ -108,19 +108,19 @@ final class Register {
             int old = clusters.of(ops.expectedNumber(index));
             if (old == ValueClusters.NONE) {
                 Operation swap = ops.get(index);
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key, RegisterViolationText.neverWritten(swap, swap.expected()), List.of(swap));
             }
             if (refused(old)) {
                 Operation swap = ops.get(index);
                 Operation write = write(old);
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key, RegisterViolationText.refusedWrite(swap, swap.expected(), write), List.of(write, swap));
             }
             if (clusters.next(old) != ValueClusters.NONE) {
                 Operation swap = ops.get(index);
                 Operation other = write(clusters.next(old));
-                return new Decision.Violated(
+                return new LinearizabilityResult.Violated(
                         key, RegisterViolationText.replacedTwice(swap, other), List.of(other, swap));
             }
             clusters.link(old, cluster);
@@ -135,7 +135,7 @@ final class Register {
         return null;
     }
 
-    private Decision.@Nullable Violated blocks(List<ValueBlock> blocks) {
+    private LinearizabilityResult.@Nullable Violated blocks(List<ValueBlock> blocks) {
         int linked = (int)
                 IntStream.range(1, clusters.size()).filter(clusters::observed).count();
         for (int head = 0; head < clusters.size(); head++) {
@@ -147,7 +147,7 @@ final class Register {
                 linked -= cluster == ValueClusters.INITIAL ? 0 : 1;
                 ValueBlock.Reversal reversal = block.append(clusters, cluster);
                 if (reversal != null) {
-                    return new Decision.Violated(
+                    return new LinearizabilityResult.Violated(
                             key,
                             RegisterViolationText.reversed(reversal),
                             List.of(reversal.earlier(), reversal.later()));
@@ -162,14 +162,14 @@ final class Register {
      * Returns the violation for compare-and-sets that replaced each other's values in a cycle, so that none of them can have been the
      * first.
      */
-    private Decision.Violated cycle() {
+    private LinearizabilityResult.Violated cycle() {
         List<Operation> circle = IntStream.range(1, clusters.size())
                 .filter(cluster ->
                         clusters.observed(cluster) && swapped(cluster) && clusters.next(cluster) != ValueClusters.NONE)
                 .limit(4)
                 .mapToObj(this::write)
                 .toList();
-        return new Decision.Violated(key, RegisterViolationText.circle(circle), circle);
+        return new LinearizabilityResult.Violated(key, RegisterViolationText.circle(circle), circle);
     }
 
     private Operation write(int cluster) {

@@ -52,7 +52,7 @@ final class RegisterViolationText {
     }
 
     /** Describes two conflicting values: {@code one} was written before a call on {@code other} returned, and was read again after it. */
-    static Decision.Violated conflict(String key, ValueBlock one, ValueBlock other) {
+    static LinearizabilityResult.Violated conflict(String key, ValueBlock one, ValueBlock other) {
         Operation stale = Objects.requireNonNull(one.latest());
         Operation newer = Objects.requireNonNull(other.earliest());
         Set<Operation> witness = new LinkedHashSet<>();
@@ -74,7 +74,7 @@ final class RegisterViolationText {
                                 ? ""
                                 : ", though %s had been %s before"
                                         .formatted(name(value(first)), first.mutates() ? "written" : "read"));
-        return new Decision.Violated(key, sentence, List.copyOf(witness));
+        return new LinearizabilityResult.Violated(key, sentence, List.copyOf(witness));
     }
 
     private static String who(Operation op) {

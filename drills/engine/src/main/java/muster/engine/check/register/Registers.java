@@ -18,25 +18,25 @@ public final class Registers {
     private Registers() {}
 
     /** Decides whether a history is linearizable. */
-    public static Decision decide(List<Operation> history) {
+    public static LinearizabilityResult decide(List<Operation> history) {
         OperationList all = OperationList.of(history);
         OperationList calls = all.where(
                 index -> all.kind(index).onRegister() && !all.kind(index).local());
-        String unfit = notApplicable(calls);
-        if (unfit != null) {
-            return new Decision.Unfit(unfit);
+        String unsupported = notApplicable(calls);
+        if (unsupported != null) {
+            return new LinearizabilityResult.UnsupportedHistory(unsupported);
         }
         long judged = 0;
         int registers = 0;
         for (OperationList register : calls.byKey()) {
-            Decision decision = new Register(register).decide();
-            if (!(decision instanceof Decision.Linearizable linearizable)) {
+            LinearizabilityResult decision = new Register(register).decide();
+            if (!(decision instanceof LinearizabilityResult.Linearizable linearizable)) {
                 return decision;
             }
             judged += linearizable.calls();
             registers++;
         }
-        return new Decision.Linearizable(judged, registers);
+        return new LinearizabilityResult.Linearizable(judged, registers);
     }
 
     private static @Nullable String notApplicable(OperationList calls) {

@@ -19,9 +19,9 @@ final class Session {
     }
 
     /** Passes on the next calls, up to those that returned before the given time. */
-    void until(long nanos, IntConsumer taker) {
+    void until(long nanos, IntConsumer consumer) {
         while (next < returned.length && history.returnNanos(returned[next]) < nanos) {
-            taker.accept(returned[next++]);
+            consumer.accept(returned[next++]);
         }
     }
 }

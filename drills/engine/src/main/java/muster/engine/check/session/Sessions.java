@@ -173,7 +173,7 @@ public final class Sessions {
         return Arrays.stream(order).map(index -> places[index]).toArray();
     }
 
-    private void judge(Guarantee guarantee, int read, int known, Supplier<GuaranteeResult.Violation> breach) {
+    private void judge(Guarantee guarantee, int read, int known, Supplier<GuaranteeResult.Violation> violationSource) {
         Tally tally = Objects.requireNonNull(tallies.get(guarantee));
         tally.judged++;
         if (!values.older(read, known)) {
@@ -182,7 +182,7 @@ public final class Sessions {
         tally.broken++;
         if (history.sentNanos(read) < tally.firstNanos) {
             tally.firstNanos = history.sentNanos(read);
-            tally.first = breach.get();
+            tally.first = violationSource.get();
         }
     }
 

@@ -59,7 +59,7 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
                                 .formatted(length(postgres.afterOrder()), kept(postgres))
                         : " No run has measured a PostgreSQL failover. Its outage lasts until somebody promotes a standby.");
         String isolated =
-                " A leader that is cut off from its peers commits nothing in etcd. A primary of PostgreSQL goes on";
+                " A leader that is cut off from its peers commits nothing in etcd. A PostgreSQL primary keeps accepting writes";
         return killed
                 + isolated
                 + (partitioned.measured()

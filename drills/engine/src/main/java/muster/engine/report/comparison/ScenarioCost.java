@@ -78,9 +78,9 @@ public record ScenarioCost(
         List<JudgedRun> own = all.stream()
                 .filter(judged -> judged.findings().facts().drill().equals(drill))
                 .toList();
-        List<JudgedRun> whole = own.stream().filter(ScenarioCost::whole).toList();
-        List<JudgedRun> used = whole.stream()
-                .filter(judged -> comparable(whole.getFirst(), judged))
+        List<JudgedRun> complete = own.stream().filter(ScenarioCost::complete).toList();
+        List<JudgedRun> used = complete.stream()
+                .filter(judged -> comparable(complete.getFirst(), judged))
                 .toList();
         List<Findings> findings = used.stream().map(JudgedRun::findings).toList();
         return new ScenarioCost(
@@ -139,7 +139,7 @@ public record ScenarioCost(
         return !runs.isEmpty();
     }
 
-    private static boolean whole(JudgedRun judged) {
+    private static boolean complete(JudgedRun judged) {
         Findings findings = judged.findings();
         return findings.exit() <= LAST_JUDGED_EXIT
                 && findings.accounts().readBack()
@@ -184,7 +184,7 @@ public record ScenarioCost(
 
     private static Optional<Long> afterRecovery(Findings findings) {
         Interval fault = findings.fault();
-        return fault != null && findings.facts().prediction() instanceof Prediction.UntilHealed
+        return fault != null && findings.facts().prediction() instanceof Prediction.UntilRecovery
                 ? writeGap(findings)
                         .map(Findings.Gap::window)
                         .map(window -> Math.max(0, window.toNanos() - fault.toNanos()))

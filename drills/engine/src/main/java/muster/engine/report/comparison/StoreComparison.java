@@ -107,8 +107,7 @@ public record StoreComparison(
             missing.add("lost %s".formatted(Quantities.grouped(side.lost())));
         }
         if (side.diverged() > 0) {
-            missing.add("kept %s only on the side that lost, where they were salvaged"
-                    .formatted(Quantities.grouped(side.diverged())));
+            missing.add("left %s only on the losing server (salvaged)".formatted(Quantities.grouped(side.diverged())));
         }
         return missing.isEmpty() ? "kept all of " + all : "of %s %s".formatted(all, String.join(" and ", missing));
     }

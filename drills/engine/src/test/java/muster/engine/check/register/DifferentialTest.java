@@ -26,11 +26,11 @@ class DifferentialTest {
         for (long i = 0; i < HISTORIES; i++) {
             List<Operation> history = history(new SplittableRandom(SEED + i));
             boolean expected = Exhaustive.linearizable(history);
-            Decision decision = Registers.decide(history);
-            assertThat(decision instanceof Decision.Linearizable)
+            LinearizabilityResult decision = Registers.decide(history);
+            assertThat(decision instanceof LinearizabilityResult.Linearizable)
                     .as("seed %d: %s: %s", SEED + i, decision, history)
                     .isEqualTo(expected);
-            if (decision instanceof Decision.Violated violated) {
+            if (decision instanceof LinearizabilityResult.Violated violated) {
                 assertThat(violated.witness())
                         .as("seed %d: %s", SEED + i, history)
                         .hasSizeBetween(1, 4);

@@ -15,7 +15,7 @@ class RegistersTest {
 
     @Test
     void emptyHistory_isLinearizableWithZeroCalls() {
-        assertThat(Registers.decide(List.of())).isEqualTo(new Decision.Linearizable(0, 0));
+        assertThat(Registers.decide(List.of())).isEqualTo(new LinearizabilityResult.Linearizable(0, 0));
     }
 
     @Test
@@ -142,8 +142,8 @@ class RegistersTest {
     void valueWrittenTwice_isUnfit() {
         assertThat(Registers.decide(
                         new Calls().write("a", 0, 1).write("a", 2, 3).list()))
-                .asInstanceOf(type(Decision.Unfit.class))
-                .extracting(Decision.Unfit::why)
+                .asInstanceOf(type(LinearizabilityResult.UnsupportedHistory.class))
+                .extracting(LinearizabilityResult.UnsupportedHistory::why)
                 .isEqualTo("the value a was written twice to k");
     }
 
@@ -154,13 +154,14 @@ class RegistersTest {
         Operation second = ops.get(1);
         ops.set(1, new Operation(1, 1, 0, second.kind(), "k", "b", null, "m1", 3, 3, 8, second.outcome(), null));
         assertThat(Registers.decide(ops))
-                .isEqualTo(new Decision.Unfit("process 0 sent call 1 while call 0 was under way"));
+                .isEqualTo(new LinearizabilityResult.UnsupportedHistory(
+                        "process 0 sent call 1 while call 0 was under way"));
     }
 
     @Test
     void callReturningBeforeItsSend_isUnfit() {
         assertThat(Registers.decide(new Calls().write("a", 5, 3).list()))
-                .isEqualTo(new Decision.Unfit("call 0 returned before it was sent"));
+                .isEqualTo(new LinearizabilityResult.UnsupportedHistory("call 0 returned before it was sent"));
     }
 
     @Test
@@ -168,7 +169,7 @@ class RegistersTest {
         List<Operation> ops = new ArrayList<>(new Calls().write("a", 0, 1).list());
         Operation read = new Calls().read(null, 2, 3).list().getFirst();
         ops.add(new Operation(1, 1, 9, read.kind(), "other", null, null, "m1", 2, 2, 3, read.outcome(), null));
-        assertThat(Registers.decide(ops)).isEqualTo(new Decision.Linearizable(2, 2));
+        assertThat(Registers.decide(ops)).isEqualTo(new LinearizabilityResult.Linearizable(2, 2));
     }
 
     @Test
@@ -183,12 +184,12 @@ class RegistersTest {
     }
 
     private static void holds(Calls calls) {
-        assertThat(Registers.decide(calls.list())).isInstanceOf(Decision.Linearizable.class);
+        assertThat(Registers.decide(calls.list())).isInstanceOf(LinearizabilityResult.Linearizable.class);
     }
 
     private static void broken(Calls calls, String text) {
         assertThat(Registers.decide(calls.list()))
-                .asInstanceOf(type(Decision.Violated.class))
+                .asInstanceOf(type(LinearizabilityResult.Violated.class))
                 .satisfies(violated -> {
                     assertThat(violated.sentence()).contains(text);
                     assertThat(violated.witness()).hasSizeBetween(1, 4);

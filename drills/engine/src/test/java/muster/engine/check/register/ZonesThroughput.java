@@ -23,7 +23,7 @@ final class ZonesThroughput {
         List<Operation> history = history(new SplittableRandom(1));
         for (int round = 1; round <= 10; round++) {
             long begin = System.nanoTime();
-            Decision decision = Registers.decide(history);
+            LinearizabilityResult decision = Registers.decide(history);
             System.out.printf("round %d: %.0f ms, %s%n", round, (System.nanoTime() - begin) / 1e6, decision);
         }
     }

@@ -114,7 +114,7 @@ class StoreComparisonTest {
         assertThat(round.right().diverged()).isEqualTo(7);
         assertThat(round.sentence())
                 .contains("etcd had two leaders at once, took no write for 1.")
-                .endsWith("kept 7 only on the side that lost, where they were salvaged.");
+                .endsWith("left 7 only on the losing server (salvaged).");
     }
 
     @Test
@@ -214,7 +214,7 @@ class StoreComparisonTest {
                 with(
                         sample,
                         (Record) sample.facts().prediction(),
-                        new Prediction.UntilHealed(Duration.ofSeconds(1), Duration.ofSeconds(9))),
+                        new Prediction.UntilRecovery(Duration.ofSeconds(1), Duration.ofSeconds(9))),
                 Objects.requireNonNull(sample.fault()),
                 new Interval(sample.zeroNanos(), outageEnd - SECOND / 4));
 

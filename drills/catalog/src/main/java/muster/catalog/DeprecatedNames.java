@@ -1,0 +1,39 @@
+package muster.catalog;
+
+import java.util.Map;
+import muster.catalog.yaml.YamlNode;
+
+/**
+ * Maps the former names of fields and checks to the current ones. Files with the former names are supported until
+ * version 0.2.
+ */
+final class DeprecatedNames {
+
+    private static final Map<String, String> WORDS =
+            Map.of("beside", "also-observe", "act", "action", "symptom", "pager");
+    private static final Map<String, String> CHECKS = Map.of("back-to-snapshot", "restored-to-snapshot");
+
+    private DeprecatedNames() {}
+
+    /** Returns the same content with the current names. */
+    static YamlNode replace(YamlNode node) {
+        return switch (node) {
+            case YamlNode.Scalar scalar ->
+                new YamlNode.Scalar(scalar.place(), CHECKS.getOrDefault(scalar.text(), scalar.text()), scalar.kind());
+            case YamlNode.Rows rows ->
+                new YamlNode.Rows(
+                        rows.place(),
+                        rows.rows().stream().map(DeprecatedNames::replace).toList());
+            case YamlNode.Mapping mapping ->
+                new YamlNode.Mapping(
+                        mapping.place(),
+                        mapping.entries().stream().map(DeprecatedNames::replace).toList());
+            case YamlNode.Refused refused -> refused;
+        };
+    }
+
+    private static YamlNode.Entry replace(YamlNode.Entry entry) {
+        return new YamlNode.Entry(
+                entry.place(), WORDS.getOrDefault(entry.word(), entry.word()), replace(entry.value()));
+    }
+}

@@ -1,0 +1,238 @@
+package muster.catalog;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import muster.catalog.shape.Choice;
+import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.ConvertedShape;
+import muster.catalog.shape.Field;
+import muster.catalog.shape.FieldValues;
+import muster.catalog.shape.Fields;
+import muster.catalog.shape.FormattedShape;
+import muster.catalog.shape.ListShape;
+import muster.catalog.shape.LocatedValue;
+import muster.catalog.shape.ProseShape;
+import muster.catalog.yaml.YamlPosition;
+import muster.engine.check.Check;
+import muster.engine.drill.Drill;
+import muster.engine.drill.DrillDecision;
+import muster.engine.drill.Runbook;
+import muster.engine.drill.Step;
+import muster.engine.drill.Workload;
+import muster.engine.history.Terminology;
+
+/**
+ * Defines the fields of a drill, and the constraints between their values. Both the reader and the schema use these
+ * definitions.
+ */
+final class DrillSyntax {
+
+    private static final Field<String> TITLE =
+            new Field<>("title", "What happens, in a few words.", new ProseShape(72, true));
+
+    private static final Field<String> BELIEVES =
+            new Field<>("believes", "The claim that the drill tests, in one sentence.", new ProseShape(240, true));
+
+    private static final Field<List<LocatedValue<String>>> TEACHES = new Field<>(
+            "teaches",
+            "Words that the drill can be found by.",
+            new ListShape<>(
+                    "tag",
+                    new FormattedShape<>(
+                            "small letters, digits and hyphens such as leader-election",
+                            Pattern.compile("^[a-z0-9]+(-[a-z0-9]+)*$"),
+                            Optional::of)));
+
+    private static final Field<String> STORE = new Field<>(
+            "store",
+            "Which servers are broken.",
+            new Choice<>(
+                    "store",
+                    List.of(
+                            new ChoiceWord.Bare<>("etcd", "An etcd cluster.", "etcd"),
+                            new ChoiceWord.Bare<>("postgres", "A PostgreSQL primary and its standbys.", "postgres"),
+                            new ChoiceWord.Bare<>(
+                                    "kubernetes",
+                                    "The API servers of a K3s cluster; clients read and write ConfigMaps.",
+                                    "kubernetes"),
+                            new ChoiceWord.Bare<>(
+                                    "k3s-pods",
+                                    "As kubernetes; a local read asks a pod on the server's node instead.",
+                                    "k3s-pods"),
+                            new ChoiceWord.Bare<>(
+                                    "k3s-scheduler",
+                                    "The API servers of a K3s cluster; a write is a pod that is bound to a node, and who"
+                                            + " holds the scheduler's lease leads.",
+                                    "k3s-scheduler"),
+                            new ChoiceWord.Bare<>(
+                                    "k3s-controllers",
+                                    "The API servers of a K3s cluster; a write is a ReplicaSet of no pods that its"
+                                            + " controller takes notice of, and who holds the controller-manager's"
+                                            + " lease leads.",
+                                    "k3s-controllers"))));
+
+    private static final Field<List<LocatedValue<String>>> ALSO_OBSERVE = new Field<>(
+            "also-observe",
+            "Other stores on the same nodes to measure too, each under a small load.",
+            new ListShape<>(
+                    "store",
+                    new Choice<>(
+                            "store",
+                            List.of(
+                                    new ChoiceWord.Bare<>("etcd", "The etcd of the K3s servers.", "etcd"),
+                                    new ChoiceWord.Bare<>("kubernetes", "The API of each K3s server.", "kubernetes"),
+                                    new ChoiceWord.Bare<>(
+                                            "k3s-pods",
+                                            "The API of each K3s server, and a web server in a pod on its node.",
+                                            "k3s-pods")))),
+            Optional.of(List.of()));
+
+    private static final Field<Workload> WORKLOAD =
+            new Field<>("workload", "The open-loop load under which it happens.", WorkloadSyntax.SHAPE);
+
+    private static final Field<List<LocatedValue<Step>>> TIMELINE =
+            new Field<>("timeline", "The steps, one after the other.", new ListShape<>("step", StepSyntax.STEP));
+
+    private static final Field<List<LocatedValue<Check>>> EXPECT =
+            new Field<>("expect", "What must be true of the run.", new ListShape<>("check", ExpectSyntax.SHAPE));
+
+    private static final Field<Runbook> RUNBOOK =
+            new Field<>("runbook", "What an operator does in a real incident.", RunbookSyntax.SHAPE);
+
+    /** Without a decision, the record of a run only asks whether the cost is acceptable. */
+    private static final Field<Optional<DrillDecision>> DECISION = new Field<>(
+            "decision",
+            "The decision of an operator that a run supports with figures.",
+            new ConvertedShape<>(DecisionSyntax.SHAPE, Optional::of),
+            Optional.of(Optional.empty()));
+
+    /** The fields of a drill. The result is a function of the drill's name, which comes from the file's name. */
+    static final Fields<Function<String, Drill>> SHAPE = new Fields<>(
+            List.of(TITLE, BELIEVES, TEACHES, STORE, ALSO_OBSERVE, WORKLOAD, TIMELINE, EXPECT, DECISION, RUNBOOK),
+            DrillSyntax::make);
+
+    private DrillSyntax() {}
+
+    private static Optional<Function<String, Drill>> make(FieldValues values) {
+        boolean timelineFits = timelineFits(values);
+        boolean expectFits = expectFits(values);
+        boolean workloadFits = workloadFits(values);
+        if (!timelineFits || !expectFits || !workloadFits || !alsoObserveFits(values)) {
+            return Optional.empty();
+        }
+        return Optional.of(name -> new Drill(
+                name,
+                values.get(TITLE),
+                values.get(BELIEVES),
+                bare(values.get(TEACHES)),
+                values.get(STORE),
+                values.get(WORKLOAD),
+                bare(values.get(TIMELINE)),
+                bare(values.get(EXPECT)),
+                values.get(RUNBOOK),
+                bare(values.get(ALSO_OBSERVE)),
+                values.get(DECISION)
+                        .orElseGet(() -> DrillDecision.acceptance(values.get(TITLE)))
+                        .measuredBy(name)));
+    }
+
+    private static boolean alsoObserveFits(FieldValues values) {
+        List<LocatedValue<String>> secondary = values.get(ALSO_OBSERVE);
+        if (!secondary.isEmpty() && !values.get(STORE).equals("postgres")) {
+            values.refuse(
+                    values.place(ALSO_OBSERVE),
+                    "other stores can be observed only beside PostgreSQL in pods: use store postgres");
+            return false;
+        }
+        Set<String> seen = new HashSet<>();
+        boolean fits = true;
+        for (LocatedValue<String> each : secondary) {
+            if (!seen.add(each.value())) {
+                values.refuse(each.place(), "%s is watched already".formatted(each.value()));
+                fits = false;
+            }
+        }
+        if (seen.contains("kubernetes") && seen.contains("k3s-pods")) {
+            values.refuse(values.place(ALSO_OBSERVE), "k3s-pods asks the API too: remove kubernetes");
+            return false;
+        }
+        return fits;
+    }
+
+    private static boolean timelineFits(FieldValues values) {
+        List<Step> steps = bare(values.get(TIMELINE));
+        if (steps.stream().noneMatch(Step.Inject.class::isInstance)) {
+            values.refuse(
+                    values.place(TIMELINE),
+                    "the timeline breaks nothing: add a step such as "
+                            + "\"- inject: {fault: kill, target: leader, for: 15s}\"");
+            return false;
+        }
+        Duration longest = StepSyntax.longest(steps);
+        if (longest.compareTo(QuantityFormat.DRILL_LIMIT) > 0) {
+            values.refuse(
+                    values.place(TIMELINE),
+                    "the timeline takes up to %s, longer than the %s that a drill may take"
+                            .formatted(
+                                    QuantityFormat.describe(longest),
+                                    QuantityFormat.describe(QuantityFormat.DRILL_LIMIT)));
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean workloadFits(FieldValues values) {
+        if (!values.get(STORE).equals("postgres") && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
+            values.refuse(
+                    values.place(WORKLOAD),
+                    "%s keeps no accounts: use kind register or insert, or store postgres"
+                            .formatted(values.get(STORE)));
+            return false;
+        }
+        boolean leased = Terminology.of(values.get(STORE)).leased();
+        if (leased && values.get(WORKLOAD).kind() != Workload.Kind.INSERT) {
+            values.refuse(
+                    values.place(WORKLOAD), "what a lease's holder does for an object is done once: use kind insert");
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean expectFits(FieldValues values) {
+        Map<String, YamlPosition> seen = new HashMap<>();
+        boolean fits = true;
+        for (LocatedValue<Check> expected : values.get(EXPECT)) {
+            Check check = expected.value();
+            YamlPosition first = seen.putIfAbsent(check.id(), expected.place());
+            if (first != null) {
+                values.refuse(
+                        expected.place(), "%s is expected twice; the first is at %s".formatted(check.id(), first));
+                fits = false;
+            }
+            if (values.get(STORE).equals("k3s-pods") && ExpectSyntax.readsValuesLocally(check)) {
+                values.refuse(
+                        expected.place(),
+                        "%s judges what local reads return, and pods keep no registers: use store kubernetes"
+                                .formatted(check.id()));
+                fits = false;
+            }
+            Optional<String> reason = ExpectSyntax.undecidable(check, values.get(WORKLOAD));
+            if (reason.isPresent()) {
+                values.refuse(expected.place(), reason.get());
+                fits = false;
+            }
+        }
+        return fits;
+    }
+
+    private static <T> List<T> bare(List<LocatedValue<T>> placed) {
+        return placed.stream().map(LocatedValue::value).toList();
+    }
+}

@@ -1,0 +1,239 @@
+package muster.catalog;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import muster.catalog.shape.Choice;
+import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.Field;
+import muster.catalog.shape.FieldValues;
+import muster.catalog.shape.Fields;
+import muster.catalog.shape.FormattedShape;
+import muster.catalog.shape.IntegerShape;
+import muster.engine.cluster.CutScope;
+import muster.engine.cluster.Direction;
+import muster.engine.fault.ChangedSettings;
+import muster.engine.fault.ClockJump;
+import muster.engine.fault.DataLoss;
+import muster.engine.fault.DiskFull;
+import muster.engine.fault.DiskLoss;
+import muster.engine.fault.Fault;
+import muster.engine.fault.LinkCut;
+import muster.engine.fault.NetworkIsolation;
+import muster.engine.fault.NodeLoss;
+import muster.engine.fault.NodePartition;
+import muster.engine.fault.NodeReboot;
+import muster.engine.fault.PacketDelay;
+import muster.engine.fault.PacketLoss;
+import muster.engine.fault.PeerScope;
+import muster.engine.fault.PowerCut;
+import muster.engine.fault.ProcessKill;
+import muster.engine.fault.ProcessPause;
+import muster.engine.fault.ProcessStop;
+import muster.engine.fault.QuotaFull;
+import muster.engine.fault.RequestedSwitchover;
+
+/** The words of a fault. */
+final class FaultSyntax {
+
+    private static final Choice<CutScope> SIDE = new Choice<>(
+            "side",
+            List.of(
+                    new ChoiceWord.Bare<>("peers", "The other members.", CutScope.PEERS),
+                    new ChoiceWord.Bare<>("clients", "Its clients.", CutScope.CLIENTS),
+                    new ChoiceWord.Bare<>("both", "Members and clients.", CutScope.BOTH)));
+
+    private static final Field<CutScope> ISOLATE_FROM =
+            new Field<>("from", "Side that the member is cut off from.", SIDE);
+
+    private static final Field<PeerScope> CUT_FROM = new Field<>(
+            "from",
+            "Whose link to the member is cut.",
+            new Choice<>(
+                    "peer",
+                    List.of(
+                            new ChoiceWord.Bare<>(
+                                    "one",
+                                    "One member that is not hit: the leader if it is among them.",
+                                    PeerScope.ONE),
+                            new ChoiceWord.Bare<>("rest", "Every member that is not hit.", PeerScope.REST))));
+
+    private static final Field<Direction> DIRECTION = new Field<>(
+            "direction",
+            "Which packets are dropped, seen from the member.",
+            new Choice<>(
+                    "direction",
+                    List.of(
+                            new ChoiceWord.Bare<>("both", "Those that come and those that go.", Direction.BOTH),
+                            new ChoiceWord.Bare<>("in", "Those that come.", Direction.IN),
+                            new ChoiceWord.Bare<>("out", "Those that go.", Direction.OUT))),
+            Optional.of(Direction.BOTH));
+
+    private static final Field<CutScope> LOSS_TO = new Field<>("to", "Side of the link that loses packets.", SIDE);
+
+    private static final Field<Integer> LOSS_PERCENT =
+            new Field<>("percent", "How many packets are lost, at random.", new IntegerShape(1, 99));
+
+    private static final Field<CutScope> DELAY_TO = new Field<>("to", "Side of the link that gets slower.", SIDE);
+
+    private static final Field<Duration> LATENCY =
+            new Field<>("latency", "How much longer a round trip takes.", QuantityFormat.DEADLINE);
+
+    private static final Field<Duration> JITTER = new Field<>(
+            "jitter",
+            "How much more or less than that at random, at most the latency.",
+            QuantityFormat.DEADLINE,
+            Optional.of(Duration.ZERO));
+
+    private static final Field<String> STANDBYS = new Field<>(
+            "synchronous-standbys",
+            "synchronous_standby_names: the standbys that must confirm a commit.",
+            new FormattedShape<>(
+                    "a list such as * or ANY 1 (p1, p2)", Pattern.compile("^(\\*|[A-Za-z0-9 ,()*]+)$"), Optional::of),
+            Optional.of(""));
+
+    static final Field<String> COMMIT = new Field<>(
+            "synchronous-commit",
+            "synchronous_commit: what a commit waits for.",
+            new Choice<>(
+                    "level",
+                    List.of(
+                            new ChoiceWord.Bare<>("off", "Nothing.", "off"),
+                            new ChoiceWord.Bare<>("local", "The primary's own disk.", "local"),
+                            new ChoiceWord.Bare<>("remote-write", "That the standby has it in memory.", "remote_write"),
+                            new ChoiceWord.Bare<>("on", "The standby's disk.", "on"),
+                            new ChoiceWord.Bare<>(
+                                    "remote-apply", "That the standby shows it to readers.", "remote_apply"))),
+            Optional.of(""));
+
+    private static final Field<Duration> APPLY_DELAY = new Field<>(
+            "apply-delay",
+            "recovery_min_apply_delay: by how much a standby shows changes later than it could.",
+            QuantityFormat.LENGTH,
+            Optional.of(Duration.ZERO));
+
+    private static final Field<Duration> JUMP_BY = new Field<>("by", "How far forward.", QuantityFormat.LENGTH);
+
+    /** One fault. */
+    static final Choice<Fault> SHAPE = new Choice<>(
+            "fault",
+            List.of(
+                    new ChoiceWord.Bare<>(
+                            "kill",
+                            "The process is killed (SIGKILL) and stays dead until the recovery.",
+                            new ProcessKill()),
+                    new ChoiceWord.Bare<>(
+                            "stop",
+                            "The process shuts down cleanly (SIGTERM), as for a restart, and stays ended until the recovery.",
+                            new ProcessStop()),
+                    new ChoiceWord.Bare<>(
+                            "pause",
+                            "The process is suspended (SIGSTOP) until recovery: its connections stay, nothing is"
+                                    + " answered.",
+                            new ProcessPause()),
+                    new ChoiceWord.Bare<>(
+                            "reboot",
+                            "The member's node reboots cleanly, and comes back by itself. A K3s cluster only.",
+                            new NodeReboot()),
+                    new ChoiceWord.Bare<>(
+                            "power-cut",
+                            "The member's node is switched off and on by hand, as the terminal asks. A K3s cluster only.",
+                            new PowerCut()),
+                    new ChoiceWord.Bare<>(
+                            "node-loss",
+                            "The member's whole node is lost with all that runs there. PostgreSQL in pods only.",
+                            new NodeLoss()),
+                    new ChoiceWord.Bare<>(
+                            "node-partition",
+                            "The member's whole node is isolated, and its processes keep running. PostgreSQL in pods only.",
+                            new NodePartition()),
+                    new ChoiceWord.Bare<>(
+                            "switchover",
+                            "Requests a switchover from Patroni or CloudNativePG. Only for PostgreSQL that one of them manages.",
+                            new RequestedSwitchover()),
+                    new ChoiceWord.Bare<>(
+                            "lose-data",
+                            "The process dies (SIGKILL) and its data is gone; the recovery puts an empty member in its place.",
+                            new DataLoss()),
+                    new ChoiceWord.Bare<>(
+                            "lose-disk",
+                            "The process dies (SIGKILL) and its disk is out of reach; the recovery brings it back, unless the cluster was rebuilt without it. A K3s cluster only.",
+                            new DiskLoss()),
+                    new ChoiceWord.Valued<>(
+                            "isolate",
+                            "A packet filter on the member's node keeps it from its peers, its clients or both.",
+                            new Fields<Fault>(
+                                    List.of(ISOLATE_FROM, DIRECTION),
+                                    values -> Optional.of(
+                                            new NetworkIsolation(values.get(ISOLATE_FROM), values.get(DIRECTION)))),
+                            fault -> fault),
+                    new ChoiceWord.Valued<>(
+                            "cut",
+                            "A packet filter on the member's node cuts its link to one peer, or to all that are not"
+                                    + " hit.",
+                            new Fields<Fault>(
+                                    List.of(CUT_FROM, DIRECTION),
+                                    values -> Optional.of(new LinkCut(values.get(CUT_FROM), values.get(DIRECTION)))),
+                            fault -> fault),
+                    new ChoiceWord.Valued<>(
+                            "loss",
+                            "A packet filter on the member's node drops some packets at random.",
+                            new Fields<Fault>(
+                                    List.of(LOSS_TO, LOSS_PERCENT),
+                                    values ->
+                                            Optional.of(new PacketLoss(values.get(LOSS_TO), values.get(LOSS_PERCENT)))),
+                            fault -> fault),
+                    new ChoiceWord.Valued<>(
+                            "delay",
+                            "Packets leave the member's node later.",
+                            new Fields<Fault>(List.of(DELAY_TO, LATENCY, JITTER), FaultSyntax::delay),
+                            fault -> fault),
+                    new ChoiceWord.Valued<>(
+                            "settings",
+                            "A PostgreSQL server runs with other settings than its own.",
+                            new Fields<Fault>(List.of(STANDBYS, COMMIT, APPLY_DELAY), FaultSyntax::settings),
+                            fault -> fault),
+                    new ChoiceWord.Bare<>(
+                            "disk-full",
+                            "The member's disk is full, and it dies of that. Its data need a file system of their own.",
+                            new DiskFull()),
+                    new ChoiceWord.Bare<>(
+                            "quota-full",
+                            "etcd's space quota is full: every member refuses writes until the recovery.",
+                            new QuotaFull()),
+                    new ChoiceWord.Valued<>(
+                            "clock-jump",
+                            "The process sees a later time than it is. The lab refuses it for etcd.",
+                            new Fields<Fault>(
+                                    List.of(JUMP_BY), values -> Optional.of(new ClockJump(values.get(JUMP_BY)))),
+                            fault -> fault)),
+            Map.of(),
+            Optional.empty());
+
+    private FaultSyntax() {}
+
+    private static Optional<Fault> delay(FieldValues values) {
+        Duration latency = values.get(LATENCY);
+        Duration jitter = values.get(JITTER);
+        if (jitter.compareTo(latency) > 0) {
+            values.refuse(values.place(JITTER), "the jitter is more than the latency");
+            return Optional.empty();
+        }
+        return Optional.of(new PacketDelay(values.get(DELAY_TO), latency, jitter));
+    }
+
+    private static Optional<Fault> settings(FieldValues values) {
+        String standbys = values.get(STANDBYS);
+        String commit = values.get(COMMIT);
+        Duration delay = values.get(APPLY_DELAY);
+        if (standbys.isEmpty() && commit.isEmpty() && delay.isZero()) {
+            values.refuse(
+                    values.place(STANDBYS),
+                    "no setting is named: add synchronous-standbys, synchronous-commit or apply-delay");
+            return Optional.empty();
+        }
+        return Optional.of(new ChangedSettings(standbys, commit, delay));
+    }
+}

@@ -1,0 +1,65 @@
+package muster.catalog;
+
+import java.util.List;
+import java.util.Optional;
+import muster.catalog.shape.Choice;
+import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.Field;
+import muster.catalog.shape.FieldValues;
+import muster.catalog.shape.Fields;
+import muster.catalog.shape.ProseShape;
+import muster.engine.drill.RunbookDecision;
+import muster.engine.drill.RunbookStep;
+import muster.engine.drill.RunbookStep.Where;
+
+/** Defines the fields of one step and of one decision of a runbook. */
+final class RunbookStepSyntax {
+
+    private static final ProseShape TEXT = new ProseShape(1_200, false);
+
+    private static final Field<String> DO = new Field<>("do", "What to do, and why.", TEXT);
+
+    private static final Field<Where> WHERE = new Field<>(
+            "where",
+            "The server on which the command runs; any, unless it is named.",
+            new Choice<>(
+                    "server",
+                    List.of(
+                            new ChoiceWord.Bare<>("each", "Each server.", Where.EACH),
+                            new ChoiceWord.Bare<>("member", "The server of the member in question.", Where.MEMBER),
+                            new ChoiceWord.Bare<>("primary", "The server of the PostgreSQL primary.", Where.PRIMARY),
+                            new ChoiceWord.Bare<>("standby", "The server of a PostgreSQL standby.", Where.STANDBY))),
+            Optional.of(Where.ANY));
+
+    private static final Field<String> RUN =
+            new Field<>("run", "A command that only reads. A test runs it in the lab.", TEXT, Optional.of(""));
+
+    private static final Field<String> CHANGE =
+            new Field<>("change", "A command that changes the cluster.", TEXT, Optional.of(""));
+
+    private static final Field<String> SHOWS = new Field<>("shows", "How to read the output.", TEXT, Optional.of(""));
+
+    static final Fields<RunbookStep> STEP =
+            new Fields<>(List.of(DO, WHERE, RUN, CHANGE, SHOWS), RunbookStepSyntax::step);
+
+    private static final Field<String> SEE = new Field<>("see", "What the operator sees.", TEXT);
+
+    private static final Field<String> IS = new Field<>("is", "What it is.", TEXT);
+
+    static final Fields<RunbookDecision> DECISION = new Fields<>(
+            List.of(SEE, IS, DO),
+            values -> Optional.of(new RunbookDecision(values.get(SEE), values.get(IS), values.get(DO))));
+
+    private RunbookStepSyntax() {}
+
+    private static Optional<RunbookStep> step(FieldValues values) {
+        String run = values.get(RUN);
+        String change = values.get(CHANGE);
+        if (!run.isEmpty() && !change.isEmpty()) {
+            values.refuse(values.place(CHANGE), "a step has one command: write run or change, and another step");
+            return Optional.empty();
+        }
+        return Optional.of(
+                new RunbookStep(values.get(DO), values.get(WHERE), run + change, !change.isEmpty(), values.get(SHOWS)));
+    }
+}

@@ -1,0 +1,83 @@
+package muster.catalog;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import muster.catalog.shape.Choice;
+import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.ConvertedShape;
+import muster.catalog.shape.Field;
+import muster.catalog.shape.FieldValues;
+import muster.catalog.shape.Fields;
+import muster.catalog.shape.ListShape;
+import muster.catalog.shape.LocatedValue;
+import muster.catalog.shape.NamedShape;
+import muster.catalog.shape.ProseShape;
+import muster.catalog.shape.TextOrStructureShape;
+import muster.catalog.shape.ValueShape;
+import muster.engine.drill.Runbook;
+import muster.engine.drill.RunbookDecision;
+import muster.engine.drill.RunbookStep;
+
+/** Defines the fields of {@code runbook}. */
+final class RunbookSyntax {
+
+    private static final ProseShape PROSE = new ProseShape(4_000, false);
+
+    private static final Field<String> PAGER = new Field<>("pager", "What the person on call notices first.", PROSE);
+
+    private static final ValueShape<List<RunbookStep>> STEP_LIST =
+            section("step", SharedRunbook.steps(), RunbookStepSyntax.STEP, text -> List.of(new RunbookStep(text)));
+
+    private static final ValueShape<List<RunbookStep>> STEPS = new NamedShape<>("runbook-steps", () -> STEP_LIST);
+
+    private static final Field<List<RunbookStep>> FIRST =
+            new Field<>("first", "The read-only steps of the first five minutes.", STEPS);
+
+    private static final Field<List<RunbookDecision>> DECIDE = new Field<>(
+            "decide",
+            "How to tell this failure from similar ones, and what to do.",
+            section(
+                    "decision",
+                    SharedRunbook.decisions(),
+                    RunbookStepSyntax.DECISION,
+                    text -> List.of(new RunbookDecision(text))));
+
+    private static final Field<List<RunbookStep>> MITIGATE =
+            new Field<>("mitigate", "The steps that end the outage.", STEPS, Optional.of(List.of()));
+
+    private static final Field<List<RunbookStep>> VERIFY = new Field<>("verify", "How to know that it is over.", STEPS);
+
+    private static final Field<String> AFTER =
+            new Field<>("after", "What to do on the next day.", PROSE, Optional.of(""));
+
+    static final Fields<Runbook> SHAPE =
+            new Fields<>(List.of(PAGER, FIRST, DECIDE, MITIGATE, VERIFY, AFTER), RunbookSyntax::make);
+
+    private RunbookSyntax() {}
+
+    /** A list of names of shared parts and of own ones; or one plain text, as in drills of version 0.1. */
+    private static <T> ValueShape<List<T>> section(
+            String noun, List<ChoiceWord<List<T>>> shared, ValueShape<T> own, Function<String, List<T>> plain) {
+        ValueShape<List<T>> part =
+                new TextOrStructureShape<>(new Choice<>("shared " + noun, shared), new ConvertedShape<>(own, List::of));
+        return new TextOrStructureShape<>(
+                new ConvertedShape<>(PROSE, plain),
+                new ConvertedShape<>(
+                        new ListShape<>(noun, part),
+                        parts -> parts.stream()
+                                .map(LocatedValue::value)
+                                .flatMap(List::stream)
+                                .toList()));
+    }
+
+    private static Optional<Runbook> make(FieldValues values) {
+        return Optional.of(new Runbook(
+                values.get(PAGER),
+                values.get(FIRST),
+                values.get(DECIDE),
+                values.get(MITIGATE),
+                values.get(VERIFY),
+                values.get(AFTER)));
+    }
+}

@@ -1,0 +1,170 @@
+package muster.catalog;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import muster.catalog.shape.Choice;
+import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.Field;
+import muster.catalog.shape.FieldValues;
+import muster.catalog.shape.Fields;
+import muster.catalog.shape.FormattedShape;
+import muster.catalog.shape.ListShape;
+import muster.catalog.shape.LocatedValue;
+import muster.catalog.shape.NamedShape;
+import muster.catalog.shape.ValueShape;
+import muster.engine.drill.Action;
+import muster.engine.drill.Step;
+import muster.engine.drill.Target;
+import muster.engine.fault.Fault;
+
+/** Defines the steps of the field {@code timeline}. */
+final class StepSyntax {
+
+    /** A step, which may contain further steps. */
+    static final ValueShape<Step> STEP = new NamedShape<>("step", () -> StepSyntax.CHOICE);
+
+    /**
+     * Names of members must contain a digit. Names of roles contain none, so that a misspelt role is never mistaken
+     * for a member.
+     */
+    private static final FormattedShape<Target> MEMBER = new FormattedShape<>(
+            "the name of a member, which holds a digit, such as m2",
+            Pattern.compile("^[A-Za-z0-9._-]*[0-9][A-Za-z0-9._-]*$"),
+            name -> Optional.of(new Target.Named(name)));
+
+    private static final Choice<Target> TARGET = new Choice<>(
+            "target",
+            List.of(
+                    new ChoiceWord.Bare<>("leader", "The member that leads when the step begins.", new Target.Leader()),
+                    new ChoiceWord.Bare<>(
+                            "primary",
+                            "The PostgreSQL server that takes writes when the step begins.",
+                            new Target.Leader()),
+                    new ChoiceWord.Bare<>(
+                            "follower", "One member that follows when the step begins.", new Target.Follower()),
+                    new ChoiceWord.Bare<>(
+                            "standby",
+                            "One PostgreSQL server that follows the primary when the step begins.",
+                            new Target.Follower()),
+                    new ChoiceWord.Bare<>("every", "Every member, the one that leads first.", new Target.Every()),
+                    new ChoiceWord.Bare<>(
+                            "quorum",
+                            "As few members as take the majority, the leader first.",
+                            new Target.QuorumOfMembers()),
+                    new ChoiceWord.Bare<>(
+                            "minority",
+                            "As many members as the cluster can lose, the leader first.",
+                            new Target.Minority()),
+                    new ChoiceWord.Bare<>(
+                            "spared",
+                            "One member that quorum leaves alone: the last one, the leader first.",
+                            new Target.Spared()),
+                    new ChoiceWord.Bare<>("first", "The first member, in the site's order.", new Target.Nth(1)),
+                    new ChoiceWord.Bare<>("second", "The second member.", new Target.Nth(2)),
+                    new ChoiceWord.Bare<>("third", "The third member.", new Target.Nth(3)),
+                    new ChoiceWord.Bare<>("hit", "The member that the fault around this step hit.", new Target.Hit())),
+            Map.of(),
+            Optional.of(MEMBER));
+
+    private static final Field<Fault> INJECT_FAULT = new Field<>("fault", "What is done.", FaultSyntax.SHAPE);
+
+    private static final Field<Target> INJECT_TARGET = new Field<>("target", "Members to break.", TARGET);
+
+    private static final Field<Duration> INJECT_FOR =
+            new Field<>("for", "How long the fault lasts.", QuantityFormat.LENGTH);
+
+    private static final Field<List<LocatedValue<Step>>> INJECT_STEPS = new Field<>(
+            "steps",
+            "What happens while it is held; inner faults are reverted first.",
+            new ListShape<>("step", STEP),
+            Optional.of(List.of()));
+
+    private static final Field<Action> ACTION = new Field<>("do", "What is done.", ActionSyntax.SHAPE);
+
+    private static final Field<Target> ACTION_TARGET =
+            new Field<>("target", "Member to act on, by its role before the fault.", TARGET);
+
+    private static final Field<Duration> ACTION_WITHIN =
+            new Field<>("within", "How long it may take; after that, the run fails.", QuantityFormat.LENGTH);
+
+    private static final Field<Boolean> AWAIT_REDUNDANCY = new Field<>(
+            "redundancy",
+            "What is waited for.",
+            new Choice<>(
+                    "redundancy",
+                    List.of(new ChoiceWord.Bare<>(
+                            "full", "Every voter answers, follows one leader and lags nothing.", true))));
+
+    private static final Field<Duration> AWAIT_WITHIN =
+            new Field<>("within", "How long at most; later is a broken run.", QuantityFormat.LENGTH);
+
+    static final Choice<Step> CHOICE = new Choice<>(
+            "step",
+            List.of(
+                    new ChoiceWord.Valued<>(
+                            "steady",
+                            "Nothing is done for this long; the load continues.",
+                            QuantityFormat.LENGTH,
+                            Step.Steady::new),
+                    new ChoiceWord.Valued<>(
+                            "inject",
+                            "Injects a fault, holds it, and reverts it.",
+                            new Fields<>(
+                                    List.of(INJECT_FAULT, INJECT_TARGET, INJECT_FOR, INJECT_STEPS), StepSyntax::inject),
+                            step -> step),
+                    new ChoiceWord.Valued<>(
+                            "action",
+                            "Does what an operator would do; nothing undoes it.",
+                            new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN), StepSyntax::action),
+                            step -> step),
+                    new ChoiceWord.Valued<>(
+                            "await",
+                            "Waits for a condition.",
+                            new Fields<>(List.of(AWAIT_REDUNDANCY, AWAIT_WITHIN), StepSyntax::await),
+                            step -> step)));
+
+    private StepSyntax() {}
+
+    /** Returns the maximum duration of a step, including the whole time that it may wait. */
+    static Duration longest(Step step) {
+        return switch (step) {
+            case Step.Steady steady -> steady.length();
+            case Step.Perform action -> action.within();
+            case Step.AwaitRedundancy await -> await.within();
+            case Step.Inject inject -> {
+                Duration inner = longest(inject.steps());
+                yield inner.compareTo(inject.holds()) > 0 ? inner : inject.holds();
+            }
+        };
+    }
+
+    /** Returns the maximum duration of several consecutive steps. */
+    static Duration longest(List<Step> steps) {
+        return steps.stream().map(StepSyntax::longest).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static Optional<Step> inject(FieldValues values) {
+        Duration holds = values.get(INJECT_FOR);
+        List<Step> steps =
+                values.get(INJECT_STEPS).stream().map(LocatedValue::value).toList();
+        if (longest(steps).compareTo(holds) > 0) {
+            values.refuse(
+                    values.place(INJECT_STEPS),
+                    "the inner steps take up to %s, longer than the %s for which the fault is held"
+                            .formatted(QuantityFormat.describe(longest(steps)), QuantityFormat.describe(holds)));
+            return Optional.empty();
+        }
+        return Optional.of(new Step.Inject(values.get(INJECT_FAULT), values.get(INJECT_TARGET), holds, steps));
+    }
+
+    private static Optional<Step> action(FieldValues values) {
+        return Optional.of(new Step.Perform(values.get(ACTION), values.get(ACTION_TARGET), values.get(ACTION_WITHIN)));
+    }
+
+    private static Optional<Step> await(FieldValues values) {
+        return Optional.of(new Step.AwaitRedundancy(values.get(AWAIT_WITHIN)));
+    }
+}

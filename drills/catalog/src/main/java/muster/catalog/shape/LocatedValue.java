@@ -1,0 +1,6 @@
+package muster.catalog.shape;
+
+import muster.catalog.yaml.YamlPosition;
+
+/** A value and its position in the file. */
+public record LocatedValue<T>(YamlPosition place, T value) {}

@@ -1,6 +1,0 @@
-package muster.catalog.shape;
-
-import muster.catalog.yaml.YamlPosition;
-
-/** A value and its position in the file. */
-public record Placed<T>(YamlPosition place, T value) {}

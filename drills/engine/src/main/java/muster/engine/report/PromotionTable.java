@@ -1,0 +1,93 @@
+package muster.engine.report;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import muster.engine.check.WriteAccounting;
+import muster.engine.history.Event;
+import muster.engine.history.Evidence;
+import muster.engine.history.JournalEntry;
+import muster.engine.history.OperationList;
+
+/** Creates a table of a run's promotions: the settings, the lost writes, and the latency of writes before each promotion. */
+final class PromotionTable {
+
+    private static final String SETTINGS = "settings";
+
+    private final Evidence evidence;
+    private final OperationList wrote;
+    private final BitSet missing;
+    private String settings = "its own settings";
+    private long sinceNanos;
+
+    private PromotionTable(Evidence evidence, WriteAccounting accounts) {
+        this.evidence = evidence;
+        OperationList calls = evidence.calls();
+        wrote = calls.where(calls::wrote);
+        missing = accounts.missing().ids();
+    }
+
+    /** Returns the rows; none if the drill started fewer than two promotions, because a single one is covered by the rest of the report. */
+    static List<Findings.Round> of(Evidence evidence, WriteAccounting accounts) {
+        List<Findings.Round> rounds = new PromotionTable(evidence, accounts).rounds();
+        return rounds.size() > 1 ? rounds : List.of();
+    }
+
+    private List<Findings.Round> rounds() {
+        List<Findings.Round> rounds = new ArrayList<>();
+        long last = 0;
+        long broken = 0;
+        for (JournalEntry entry : evidence.journal()) {
+            if (entry.event() instanceof Event.FaultVerified verified
+                    && fault(verified.injection()).equals(SETTINGS)) {
+                settings = verified.evidence();
+                sinceNanos = verified.proof().toNanos();
+            }
+            if (entry.event() instanceof Event.FaultIntended intended
+                    && !intended.fault().equals(SETTINGS)) {
+                broken = entry.atNanos();
+            }
+            if (entry.event() instanceof Event.ActionStarted action
+                    && action.action().equals("promote")) {
+                rounds.add(round(action.member(), last, broken, entry.atNanos()));
+                last = entry.atNanos();
+            }
+        }
+        return rounds;
+    }
+
+    private String fault(int injection) {
+        return evidence.events(Event.FaultIntended.class).stream()
+                .filter(intended -> intended.injection() == injection)
+                .map(Event.FaultIntended::fault)
+                .findFirst()
+                .orElse("");
+    }
+
+    private Findings.Round round(String member, long lastNanos, long brokenNanos, long orderedNanos) {
+        OperationList acknowledgedWrites =
+                wrote.where(index -> wrote.returnNanos(index) > lastNanos && wrote.returnNanos(index) <= orderedNanos);
+        long gone = acknowledgedWrites
+                .where(index -> missing.get(Math.toIntExact(acknowledgedWrites.id(index))))
+                .size();
+        long[] latencies = IntStream.range(0, acknowledgedWrites.size())
+                .filter(index -> acknowledgedWrites.sentNanos(index) >= sinceNanos
+                        && acknowledgedWrites.returnNanos(index) < brokenNanos)
+                .mapToLong(index -> acknowledgedWrites.doneNanos(index) - acknowledgedWrites.sentNanos(index))
+                .sorted()
+                .toArray();
+        OptionalLong first = IntStream.range(0, wrote.size())
+                .filter(index -> wrote.sentNanos(index) > brokenNanos && wrote.returnNanos(index) > orderedNanos)
+                .mapToLong(index -> wrote.returnNanos(index) - orderedNanos)
+                .min();
+        return new Findings.Round(
+                settings,
+                member,
+                acknowledgedWrites.size(),
+                gone,
+                latencies.length == 0 ? -1 : latencies[latencies.length / 2],
+                first.orElse(-1));
+    }
+}

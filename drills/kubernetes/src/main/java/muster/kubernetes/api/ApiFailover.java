@@ -1,0 +1,107 @@
+package muster.kubernetes.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.history.ClusterException;
+import muster.engine.history.Member;
+import muster.engine.history.UserException;
+import muster.kubernetes.ApiRequests;
+
+/**
+ * Sends a request to the API servers one after another until one responds or the deadline expires. All requests
+ * must be idempotent, because a server may have executed a request without responding.
+ */
+final class ApiFailover {
+
+    private static final Duration TURN = Duration.ofSeconds(3);
+    private static final Duration LEAST = Duration.ofMillis(100);
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+
+    private final ApiConnections access;
+    private final List<Member> servers;
+    private final long untilNanos;
+
+    /**
+     * Creates the sender.
+     *
+     * @param deadline the time from now for all requests together
+     */
+    ApiFailover(ApiConnections access, List<Member> servers, Duration deadline) {
+        this.access = access;
+        this.servers = servers;
+        this.untilNanos = System.nanoTime() + deadline.toNanos();
+    }
+
+    /** A response, and the server that sent it. */
+    record ServerResponse(Member server, int status, JsonNode body) {}
+
+    /**
+     * Returns the first response that counts as a success.
+     *
+     * @param what what the request was to achieve, for an error message that begins with "no API server"
+     * @param also further HTTP status codes that count as a success
+     * @throws ClusterException if there is no such response
+     * @throws UserException if the credentials do not permit the request
+     */
+    ServerResponse ask(String what, ApiRequests.Request request, Integer... also) throws InterruptedException {
+        List<String> errors = new ArrayList<>();
+        while (true) {
+            errors.clear();
+            for (Member server : servers) {
+                long left = untilNanos - System.nanoTime();
+                Duration turn = Duration.ofNanos(Math.clamp(left, LEAST.toNanos(), TURN.toNanos()));
+                CompletableFuture<ApiRequests.Reply> answer = access.of(server).send(request, turn);
+                try {
+                    ApiRequests.Reply reply = answer.get(turn.toNanos(), TimeUnit.NANOSECONDS);
+                    if (reply.status() / 100 == 2 || Set.of(also).contains(reply.status())) {
+                        return new ServerResponse(server, reply.status(), ApiResponse.tree(reply.text()));
+                    }
+                    refuseForbidden(request, reply);
+                    errors.add("%s: HTTP %d: %s"
+                            .formatted(server.name(), reply.status(), ApiResponse.message(reply.text())));
+                } catch (TimeoutException e) {
+                    answer.cancel(true);
+                    errors.add(server.name() + ": no answer in time");
+                } catch (ExecutionException e) {
+                    errors.add("%s: %s".formatted(server.name(), ApiOutcomes.describe(e)));
+                }
+            }
+            if (System.nanoTime() >= untilNanos) {
+                throw new ClusterException(ErrorMessage.of(
+                        "api-server-unreachable", "no API server %s: %s", what, String.join("; ", errors)));
+            }
+            pause();
+        }
+    }
+
+    /** Waits briefly, and then returns whether the deadline has not expired yet. */
+    boolean again() throws InterruptedException {
+        pause();
+        return System.nanoTime() < untilNanos;
+    }
+
+    private static void pause() throws InterruptedException {
+        Thread.sleep(LEAST);
+    }
+
+    private static void refuseForbidden(ApiRequests.Request request, ApiRequests.Reply reply) {
+        if (reply.status() == FORBIDDEN || reply.status() == UNAUTHORIZED) {
+            throw new UserException(
+                    ErrorMessage.of(
+                            "api-server-forbids", "these credentials may not: %s", ApiResponse.message(reply.text())),
+                    Suggestion.of(
+                            "grant what k8s-manifests/ gives to drills, or use other credentials (%s %s)",
+                            request.method(), request.path()));
+        }
+    }
+}

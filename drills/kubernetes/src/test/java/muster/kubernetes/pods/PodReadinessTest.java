@@ -1,0 +1,109 @@
+package muster.kubernetes.pods;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import muster.engine.history.LeadershipView;
+import muster.engine.history.StatusSample;
+import muster.engine.history.UserException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class PodReadinessTest {
+
+    private static final StatusSample PRIMARY = server("a-0", "7", StatusSample.Role.LEADER, "a-0", 3);
+
+    @Test
+    void primaryWithStandby_isAccepted() {
+        assertThatCode(() -> PodReadiness.require(
+                        new LeadershipView(List.of(PRIMARY, server("a-1", "7", StatusSample.Role.FOLLOWER, "a-0", 3))),
+                        "home"))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void twoPrimaries_remedyIsReconcile() {
+        refused(
+                server("a-1", "7", StatusSample.Role.LEADER, "a-1", 4),
+                "a-0 and a-1 are both primary",
+                "muster reconcile --site home");
+    }
+
+    @Test
+    void standbyWithoutPrimary_isRefused() {
+        refused(
+                server("a-1", "7", StatusSample.Role.NO_LEADER, null, 3),
+                "a-1 is a standby without a primary",
+                "kubectl logs");
+    }
+
+    @Test
+    void standbyOnOldTimeline_isRefused() {
+        refused(
+                server("a-1", "7", StatusSample.Role.FOLLOWER, "a-0", 2),
+                "a-1 is on timeline 2, and its primary a-0 on 3",
+                "kubectl logs");
+    }
+
+    @Test
+    void serverOfAnotherCluster_isRefused() {
+        refused(
+                server("a-1", "8", StatusSample.Role.NO_LEADER, null, 3),
+                "a-1 is of another cluster than a-0",
+                "delete its claim");
+    }
+
+    @Test
+    void unresponsiveServer_isRefusedWithItsError() {
+        refused(
+                new StatusSample("a-1", 0, 1, new StatusSample.TimedOut("no answer within 3000 ms")),
+                "a-1 does not answer as PostgreSQL: no answer",
+                "kubectl logs");
+    }
+
+    @Test
+    void missingPrimary_isRefused() {
+        assertThatThrownBy(() -> PodReadiness.require(
+                        new LeadershipView(List.of(server("a-0", "7", StatusSample.Role.NO_LEADER, null, 3))), "home"))
+                .isInstanceOf(UserException.class)
+                .hasFieldOrPropertyWithValue("code", "no-primary");
+    }
+
+    @Test
+    void volume_needsSpaceForTwoCopiesAndNewWrites() {
+        long used = 100L << 20;
+        long enough = 2 * used + (256L << 20);
+        assertThatCode(() -> PodReadiness.requireRoom("a-0", "used_bytes=%d\nfree_bytes=%d\n".formatted(used, enough)))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() ->
+                        PodReadiness.requireRoom("a-0", "used_bytes=%d\nfree_bytes=%d\n".formatted(used, enough - 1)))
+                .isInstanceOf(UserException.class)
+                .hasMessage("a-0: its volume has 455 MiB free, and copies of its 100 MiB of data may need 456 MiB");
+    }
+
+    @Test
+    void unmeasurableVolume_isRefused() {
+        assertThatThrownBy(() -> PodReadiness.requireRoom("a-0", "used_bytes=\nfree_bytes=12\n"))
+                .isInstanceOf(UserException.class)
+                .hasMessageContaining("a-0: its volume cannot be measured: no used_bytes");
+    }
+
+    private static void refused(StatusSample standby, String why, String next) {
+        assertThatThrownBy(() -> PodReadiness.require(new LeadershipView(List.of(PRIMARY, standby)), "home"))
+                .isInstanceOfSatisfying(
+                        UserException.class,
+                        refusal -> assertThat(refusal.remedy()).contains(next))
+                .hasMessageContaining(why);
+    }
+
+    private static StatusSample server(
+            String name, String id, StatusSample.Role role, @Nullable String leader, long timeline) {
+        return new StatusSample(
+                name,
+                0,
+                1,
+                new StatusSample.ReplicationSample(id, role, leader, timeline, 100, 100, "15.18", 1, 0, List.of()));
+    }
+}

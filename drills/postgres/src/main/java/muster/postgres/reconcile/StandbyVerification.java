@@ -1,0 +1,45 @@
+package muster.postgres.reconcile;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Whether the former loser is now a complete standby of the winner.
+ *
+ * @param proofs the individual checks
+ */
+public record StandbyVerification(List<Proof> proofs) {
+
+    public StandbyVerification {
+        proofs = List.copyOf(proofs);
+    }
+
+    /** The result of a check. */
+    public enum Result {
+        HOLDS,
+        BROKEN,
+        UNDECIDED
+    }
+
+    /**
+     * One check.
+     *
+     * @param name the condition that must hold
+     * @param result whether the condition holds
+     * @param finding what the check found
+     */
+    public record Proof(
+            String name,
+            Result result,
+            @JsonProperty("words") String finding) {}
+
+    /** True if every check holds. */
+    public boolean holds() {
+        return proofs.stream().allMatch(proof -> proof.result() == Result.HOLDS);
+    }
+
+    /** True if at least one check failed. */
+    public boolean broken() {
+        return proofs.stream().anyMatch(proof -> proof.result() == Result.BROKEN);
+    }
+}

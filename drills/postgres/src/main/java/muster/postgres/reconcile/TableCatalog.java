@@ -1,0 +1,234 @@
+package muster.postgres.reconcile;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One server's catalog of the tables in one database. */
+final class TableCatalog {
+
+    private static final String USER_OBJECTS = """
+             n.nspname NOT IN ('pg_catalog', 'information_schema') AND n.nspname NOT LIKE 'pg\\_toast%' AND n.nspname NOT LIKE 'pg\\_temp%'
+            """;
+
+    /** Selects the columns of all ordinary tables. Columns of the primary key have their position in it. */
+    private static final String COLUMNS = """
+            SELECT n.nspname, c.relname, c.relpersistence, pg_catalog.pg_relation_filenode(c.oid),
+                   (SELECT oid FROM pg_catalog.pg_database WHERE datname = pg_catalog.current_database()),
+                   a.attname, pg_catalog.format_type(a.atttypid, a.atttypmod), a.attgenerated <> '',
+                   pg_catalog.array_position(i.indkey::smallint[], a.attnum),
+                   (SELECT pg_catalog.format('%%s calls %%s, which belongs to the role %%s',
+                           pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid), p.oid::pg_catalog.regprocedure, r.rolname)
+                    FROM pg_catalog.pg_depend d
+                    LEFT JOIN pg_catalog.pg_operator o
+                        ON d.refclassid = 'pg_catalog.pg_operator'::pg_catalog.regclass AND o.oid = d.refobjid
+                    JOIN pg_catalog.pg_proc p ON p.oid = CASE d.refclassid
+                        WHEN 'pg_catalog.pg_proc'::pg_catalog.regclass THEN d.refobjid ELSE o.oprcode::oid END
+                    JOIN pg_catalog.pg_roles r ON r.oid = p.proowner AND NOT r.rolsuper
+                    WHERE (d.classid = 'pg_catalog.pg_class'::pg_catalog.regclass
+                            AND d.objid IN (SELECT x.indexrelid FROM pg_catalog.pg_index x WHERE x.indrelid = c.oid))
+                        OR (d.classid = 'pg_catalog.pg_statistic_ext'::pg_catalog.regclass
+                            AND d.objid IN (SELECT s.oid FROM pg_catalog.pg_statistic_ext s WHERE s.stxrelid = c.oid))
+                    LIMIT 1)
+            FROM pg_catalog.pg_class c
+            JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+            LEFT JOIN pg_catalog.pg_index i ON i.indrelid = c.oid AND i.indisprimary
+            LEFT JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+            WHERE c.relkind = 'r' AND%s
+            ORDER BY n.nspname, c.relname, a.attnum
+            """.formatted(USER_OBJECTS);
+
+    private final Map<String, Entry> entries;
+    private final boolean rawBytes;
+
+    private TableCatalog(Map<String, Entry> entries, boolean rawBytes) {
+        this.entries = entries;
+        this.rawBytes = rawBytes;
+    }
+
+    /**
+     * A table in the catalog.
+     *
+     * @param table its definition; the key is empty if the table has no primary key
+     * @param unlogged true if the WAL does not contain its rows
+     * @param databaseOid the OID of its database
+     * @param file its file number, which changes when the table is rewritten
+     * @param foreignCode describes a function of a role without superuser privileges that an index or a statistics object of the table
+     *     calls; empty if there is none. The planner would run such a function with our privileges, even for a query that names only the
+     *     table
+     */
+    record Entry(ComparedTable table, boolean unlogged, long databaseOid, long file, String foreignCode) {
+
+        /** False if the table can be compared only as a whole, not row by row. */
+        boolean readable() {
+            return !unlogged && !table.key().isEmpty() && foreignCode.isEmpty();
+        }
+
+        /** Returns the same entry with the foreign code of another server. */
+        Entry with(String otherCode) {
+            return new Entry(table, unlogged, databaseOid, file, otherCode);
+        }
+    }
+
+    static TableCatalog read(String database, Connection connection) throws SQLException {
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(COLUMNS)) {
+            Building building = null;
+            while (rows.next()) {
+                if (building == null || !building.is(rows.getString(1), rows.getString(2))) {
+                    keep(building, entries, database);
+                    building = new Building(rows);
+                }
+                building.column(rows);
+            }
+            keep(building, entries, database);
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet row =
+                        SingleRowQuery.one(statement, "SELECT pg_catalog.getdatabaseencoding() = 'SQL_ASCII'")) {
+            return new TableCatalog(entries, row.getBoolean(1));
+        }
+    }
+
+    /** True if the database does not know the encoding of its text, which may thus be invalid. */
+    boolean rawBytes() {
+        return rawBytes;
+    }
+
+    private static void keep(@Nullable Building building, Map<String, Entry> entries, String database) {
+        if (building != null) {
+            Entry entry = building.entry(database);
+            entries.put(entry.table().quoted(), entry);
+        }
+    }
+
+    /** Returns the tables that can be compared row by row: logged, with a primary key, and with the same definition on both servers. */
+    List<ComparedTable> comparable(TableCatalog there) {
+        return matching(there)
+                .filter(entry -> entry.readable() && there.entry(entry.table()).readable())
+                .map(Entry::table)
+                .toList();
+    }
+
+    /** Returns all tables but these, and but those whose queries would run the code of a user. */
+    List<ComparedTable> without(List<ComparedTable> tables) {
+        return entries.values().stream()
+                .filter(entry -> entry.foreignCode().isEmpty())
+                .map(Entry::table)
+                .filter(table -> !tables.contains(table))
+                .toList();
+    }
+
+    /** Returns every table whose rows are in the WAL. */
+    List<Entry> logged() {
+        return entries.values().stream().filter(entry -> !entry.unlogged()).toList();
+    }
+
+    /** Returns the tables with the same definition on both servers that can be compared only as a whole. */
+    List<ComparedTable> incomparable(TableCatalog there) {
+        return matching(there)
+                .filter(entry ->
+                        !entry.readable() || !there.entry(entry.table()).readable())
+                .map(Entry::table)
+                .toList();
+    }
+
+    private Stream<Entry> matching(TableCatalog there) {
+        return entries.values().stream()
+                .filter(entry -> !entry.unlogged())
+                .filter(entry -> there.find(entry.table())
+                        .filter(other -> other.table().equals(entry.table()) && !other.unlogged())
+                        .isPresent());
+    }
+
+    /** Returns the tables that exist on both servers and are unlogged on at least one of them. */
+    Set<ComparedTable> unlogged(TableCatalog there) {
+        Set<ComparedTable> tables = new TreeSet<>(Comparator.comparing(ComparedTable::quoted));
+        for (Entry entry : entries.values()) {
+            there.find(entry.table())
+                    .filter(other -> entry.unlogged() || other.unlogged())
+                    .ifPresent(_ -> tables.add(entry.table()));
+        }
+        return tables;
+    }
+
+    /** Returns the tables that only one server has, or whose definitions differ. */
+    Set<ComparedTable> differingFrom(TableCatalog there) {
+        Set<ComparedTable> tables = new TreeSet<>(Comparator.comparing(ComparedTable::quoted));
+        for (TableCatalog each : List.of(this, there)) {
+            TableCatalog other = each == this ? there : this;
+            each.entries.values().stream()
+                    .map(Entry::table)
+                    .filter(table -> !other.find(table).map(Entry::table).equals(Optional.of(table)))
+                    .forEach(tables::add);
+        }
+        return tables;
+    }
+
+    Optional<Entry> find(ComparedTable table) {
+        return Optional.ofNullable(entries.get(table.quoted()));
+    }
+
+    /** Returns the entry of a table that exists. */
+    Entry entry(ComparedTable table) {
+        return find(table).orElseThrow();
+    }
+
+    private static final class Building {
+
+        private final String schema;
+        private final String name;
+        private final boolean unlogged;
+        private final long file;
+        private final long databaseOid;
+        private final String foreignCode;
+        private final List<ComparedTable.Column> columns = new ArrayList<>();
+        private final Map<Integer, ComparedTable.Column> key = new TreeMap<>();
+
+        Building(ResultSet row) throws SQLException {
+            schema = row.getString(1);
+            name = row.getString(2);
+            unlogged = row.getString(3).equals("u");
+            file = row.getLong(4);
+            databaseOid = row.getLong(5);
+            foreignCode = Objects.requireNonNullElse(row.getString(10), "");
+        }
+
+        boolean is(String otherSchema, String otherName) {
+            return schema.equals(otherSchema) && name.equals(otherName);
+        }
+
+        void column(ResultSet row) throws SQLException {
+            if (row.getString(6) == null) {
+                return;
+            }
+            ComparedTable.Column column = new ComparedTable.Column(row.getString(6), row.getString(7));
+            if (!row.getBoolean(8)) {
+                columns.add(column);
+            }
+            int index = row.getInt(9);
+            if (!row.wasNull()) {
+                key.put(index, column);
+            }
+        }
+
+        Entry entry(String database) {
+            ComparedTable table = new ComparedTable(database, schema, name, columns, List.copyOf(key.values()));
+            return new Entry(table, unlogged, databaseOid, file, foreignCode);
+        }
+    }
+}

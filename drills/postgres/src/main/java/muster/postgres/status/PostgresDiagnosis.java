@@ -1,0 +1,235 @@
+package muster.postgres.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import muster.engine.command.Suggestion;
+import muster.engine.history.ByteSize;
+import muster.postgres.wal.Lsn;
+import muster.postgres.wal.TimelineHistory;
+
+/** Derives the problems of a cluster from the servers' answers. Each problem names the step that changes it. */
+final class PostgresDiagnosis {
+
+    /** The longest normal wait of a commit for a synchronous standby. A longer wait means that the standby does not confirm. */
+    private static final double COMMIT_WAIT_LIMIT_SECONDS = 1;
+
+    private final ClusterView cluster;
+    private final OperatorCommands commands;
+    private final ForkWal.Source wal;
+    private final FindingList findings = new FindingList();
+
+    private PostgresDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.Source wal) {
+        this.cluster = cluster;
+        this.commands = commands;
+        this.wal = wal;
+    }
+
+    /**
+     * Returns the findings, the most severe first.
+     *
+     * @param role the role that was used
+     * @param commands the commands to suggest
+     * @param wal finds the WAL that pg_rewind needs
+     */
+    static List<PostgresFinding> of(ClusterView cluster, String role, OperatorCommands commands, ForkWal.Source wal) {
+        PostgresDiagnosis diagnosis = new PostgresDiagnosis(cluster, commands, wal);
+        diagnosis.clusters();
+        diagnosis.noPrimary();
+        diagnosis.primaries();
+        new ReachDiagnosis(cluster, commands, diagnosis.findings).check(role);
+        new StandbyDiagnosis(cluster, commands, wal, diagnosis.findings).check();
+        new SlotDiagnosis(cluster, commands, diagnosis.findings).check();
+        return diagnosis.findings.sorted();
+    }
+
+    private List<ServerReply> answering() {
+        return cluster.servers().stream().filter(ServerReply::answers).toList();
+    }
+
+    private static String system(ServerReply server) {
+        return server.requireFacts().identity().system();
+    }
+
+    private void clusters() {
+        List<ServerReply> answering = answering();
+        if (answering.stream().map(PostgresDiagnosis::system).distinct().count() > 1) {
+            String first = system(answering.getFirst());
+            findings.add(
+                    PostgresFinding.Kind.DIFFERENT_CLUSTERS,
+                    "these are not one cluster; their system identifiers differ: "
+                            + answering.stream()
+                                    .map(server -> "%s has %s".formatted(server.name(), system(server)))
+                                    .collect(Collectors.joining(", ")),
+                    Suggestion.of(
+                            "ask one cluster at a time: muster status --servers %s",
+                            answering.stream()
+                                    .filter(server -> system(server).equals(first))
+                                    .map(server -> server.server().client().toString())
+                                    .collect(Collectors.joining(","))));
+        }
+    }
+
+    private void noPrimary() {
+        if (!cluster.lacksPrimary()) {
+            return;
+        }
+        ServerReply best = cluster.standbys().stream()
+                .max(Comparator.comparing(standby -> standby.requireFacts().written(), Long::compareUnsigned))
+                .orElseThrow();
+        List<ServerReply> silent =
+                cluster.servers().stream().filter(server -> !server.answers()).toList();
+        String message = "every server that answers is in recovery: nothing can be written";
+        if (silent.isEmpty()) {
+            findings.add(
+                    PostgresFinding.Kind.NO_PRIMARY,
+                    "%s; %s has the most WAL, up to %s"
+                            .formatted(
+                                    message,
+                                    best.name(),
+                                    Lsn.format(best.requireFacts().written())),
+                    sql(best, AdminSql.PROMOTE));
+        } else {
+            findings.add(
+                    PostgresFinding.Kind.NO_PRIMARY,
+                    "%s; if %s cannot be started again, stop it for good and promote %s, which has the most WAL"
+                            .formatted(message, names(silent), best.name()),
+                    commands.start(silent.getFirst().server()));
+        }
+    }
+
+    private static String names(List<ServerReply> servers) {
+        return servers.stream().map(ServerReply::name).collect(Collectors.joining(" or "));
+    }
+
+    private void primaries() {
+        List<ServerReply> primaries = cluster.primaries();
+        if (primaries.size() > 1
+                && primaries.stream().map(PostgresDiagnosis::system).distinct().count() == 1) {
+            splitBrain(primaries);
+        }
+        for (ServerReply primary : primaries) {
+            waits(primary);
+            List<String> lacks = primary.requireFacts().rewind().lacks();
+            if (primaries.size() == 1 && !lacks.isEmpty()) {
+                findings.add(
+                        PostgresFinding.Kind.NO_REWIND,
+                        "%s could not be rewound after a failover: %s"
+                                .formatted(primary.name(), String.join("; ", lacks)));
+            }
+        }
+    }
+
+    private void splitBrain(List<ServerReply> primaries) {
+        String who = primaries.stream()
+                .map(primary -> "%s on timeline %d%s"
+                        .formatted(
+                                primary.name(),
+                                primary.requireFacts().timeline(),
+                                primary.requireFacts().readOnly() ? " (read-only)" : ""))
+                .collect(Collectors.joining(" and "));
+        Optional<TimelineHistory.Fork> fork = cluster.fork();
+        findings.add(
+                PostgresFinding.Kind.SPLIT_BRAIN,
+                fork.map(at -> "%s both take writes since %s; past it, %s"
+                                .formatted(
+                                        who,
+                                        at,
+                                        primaries.stream()
+                                                .map(primary -> "%s wrote %s"
+                                                        .formatted(
+                                                                primary.name(),
+                                                                ByteSize.describe(primary.requireFacts()
+                                                                                .written()
+                                                                        - at.lsn())))
+                                                .collect(Collectors.joining(" and "))))
+                        .orElseGet(() -> "%s both take writes; their timeline histories show no fork".formatted(who)),
+                commands.reconcile().orElseGet(() -> fence(primaries)));
+        fork.ifPresent(at -> {
+            checkRewind(primaries.getFirst(), primaries.getLast(), at);
+            checkRewind(primaries.getLast(), primaries.getFirst(), at);
+        });
+    }
+
+    private void checkRewind(ServerReply loser, ServerReply winner, TimelineHistory.Fork fork) {
+        List<String> obstacles = RejoinPlan.of(loser, winner, fork, wal).obstacles();
+        if (!obstacles.isEmpty()) {
+            findings.add(
+                    PostgresFinding.Kind.NO_REWIND,
+                    "if %s is to follow %s, it needs a new copy of the data, not pg_rewind: %s"
+                            .formatted(loser.name(), winner.name(), String.join("; ", obstacles)));
+        }
+    }
+
+    /**
+     * Stops the writes on the primary with fewer clients, or else with less WAL. This can be undone, and keeps both branches for a
+     * comparison. After that, suggests to make the same server a standby.
+     */
+    private Suggestion fence(List<ServerReply> primaries) {
+        Optional<ServerReply> fenced = primaries.stream()
+                .filter(primary -> primary.requireFacts().readOnly())
+                .findFirst();
+        if (fenced.isEmpty()) {
+            ServerReply lesser = primaries.stream()
+                    .min(Comparator.comparingInt((ServerReply primary) ->
+                                    primary.requireFacts().clients())
+                            .thenComparing(primary -> primary.requireFacts().written(), Long::compareUnsigned))
+                    .orElseThrow();
+            return sql(lesser, AdminSql.enable("default_transaction_read_only"), AdminSql.RELOAD);
+        }
+        ServerReply kept = primaries.stream()
+                .filter(primary -> !primary.equals(fenced.get()))
+                .findFirst()
+                .orElseThrow();
+        RejoinPlan rejoin = kept.requireFacts()
+                .ancestry()
+                .forkFrom(fenced.get().requireFacts().ancestry())
+                .map(fork -> RejoinPlan.of(fenced.get(), kept, fork, wal))
+                .orElseGet(RejoinPlan::withoutFork);
+        return Suggestion.of(
+                "save the rows that only %s has; then %s",
+                fenced.get().name(), rejoin.step(fenced.get(), kept, commands));
+    }
+
+    private void waits(ServerReply primary) {
+        ServerFacts facts = primary.requireFacts();
+        ServerFacts.Commits commits = facts.commits();
+        boolean nobody = facts.waitedFor().isEmpty();
+        String message;
+        if (commits.waiters() > 0 && (nobody || commits.longestWaitSeconds() > COMMIT_WAIT_LIMIT_SECONDS)) {
+            message = "%d %s at %s, the longest for %s s, for a standby that %s (synchronous_standby_names is %s)"
+                    .formatted(
+                            commits.waiters(),
+                            commits.waiters() == 1 ? "commit waits" : "commits wait",
+                            primary.name(),
+                            "%.1f".formatted(commits.longestWaitSeconds()),
+                            nobody ? "is not there" : "does not confirm",
+                            commits.synchronousNames());
+        } else if (commits.synchronous() && nobody && facts.monitors()) {
+            message = "every commit at %s will wait: no synchronous standby is there (synchronous_standby_names is %s)"
+                    .formatted(primary.name(), commits.synchronousNames());
+        } else {
+            return;
+        }
+        Optional<ServerReply> missing = cluster.servers().stream()
+                .filter(server -> server.standby() || server.contact() == Reachability.NO_ANSWER)
+                .filter(server -> cluster.link(server).isEmpty())
+                .findFirst();
+        if (missing.isPresent()) {
+            // The standby's own finding has the step that ends the wait without a loss of safety.
+            findings.add(
+                    PostgresFinding.Kind.COMMITS_WAIT,
+                    "%s; %s does not follow".formatted(message, missing.get().name()));
+        } else {
+            findings.add(
+                    PostgresFinding.Kind.COMMITS_WAIT,
+                    message,
+                    sql(primary, AdminSql.WAIT_FOR_NO_STANDBY, AdminSql.RELOAD));
+        }
+    }
+
+    private Suggestion sql(ServerReply server, String... statements) {
+        return commands.sql(server.server(), server.requireFacts().identity().superuser(), List.of(statements));
+    }
+}
