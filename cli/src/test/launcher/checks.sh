@@ -64,7 +64,6 @@ make_jdk() {
     echo "uid=$(id -u)"
     echo "umask=$(umask)"
     echo "inside=${MUSTER_INSIDE_LAB:-}"
-    echo "fresh=${MUSTER_LAB_FRESH:-}"
     for word; do echo "arg=$word"; done
 } >>"$JAVA_SEEN"
 eval "${ACT:-exit 0}"

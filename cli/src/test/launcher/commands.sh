@@ -13,7 +13,7 @@ trap '"$muster" lab down >/dev/null 2>&1; chmod -R u+w "$scratch"; rm -rf "$scra
 trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
 code=0
-unset MUSTER_INSIDE_LAB MUSTER_LAB_FRESH
+unset MUSTER_INSIDE_LAB
 : >"$scratch/java"
 
 muster() { run "$muster" "$@"; }

@@ -21,7 +21,7 @@ lab_checks() {
     for word in status run observe exam plan; do
         run "$tree/muster" "$word"
         check "$word enters the live lab as its root, in the same folder (user namespace: $1)" all 'ended 0' silent \
-            'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "folder=$scratch"' 'java_saw "inside=$init"' 'java_saw "fresh="'
+            'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "folder=$scratch"' 'java_saw "inside=$init"'
     done
     ACT='exit 4' run "$tree/muster" run
     check "an exit code comes out of the lab (user namespace: $1)" ended 4
@@ -52,8 +52,8 @@ lab_checks() {
     mv "$enter" "$enter.later"
     ACT='[ -n "${MUSTER_INSIDE_LAB:-}" ] && exit 1; mv "$MUSTER_STATE_HOME/lab/enter.later" "$MUSTER_STATE_HOME/lab/enter"; exit 200' \
         run "$tree/muster" run 'a  b'
-    check "code 200 starts the same command again inside, marked fresh (user namespace: $1)" all 'ended 1' silent \
-        'same "$(grep -c -x "arg=a  b" "$scratch/java")" 2' 'java_saw "$inside"' 'java_saw "fresh=1"' 'java_saw "inside=$init"'
+    check "code 200 starts the same command again inside (user namespace: $1)" all 'ended 1' silent \
+        'same "$(grep -c -x "arg=a  b" "$scratch/java")" 2' 'java_saw "$inside"' 'java_saw "inside=$init"'
     rm -f "$enter"
 }
 

@@ -12,7 +12,7 @@ chmod 755 "$scratch"
 mkdir "$scratch/home"
 chown "$owner" "$scratch/home"
 . "$here/checks.sh"
-unset MUSTER_INSIDE_LAB MUSTER_LAB_FRESH
+unset MUSTER_INSIDE_LAB
 export MUSTER_STATE_HOME="$scratch/home/state"
 
 as_owner() { setpriv --reuid="$owner" --regid="$owner" --clear-groups env HOME="$scratch/home" "$@"; }

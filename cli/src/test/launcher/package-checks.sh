@@ -8,10 +8,10 @@ rm -f "$scratch/bin/etcd"
 run env PATH="$scratch/bin" "$tree/muster" --no-install run
 if ! [ -e /usr/sbin/etcd ] && ! [ -e /sbin/etcd ]; then
     check "--no-install: what is missing is said in one line, exit 3" all 'ended 3' one_line 'said etcd-server' java_not_started
-    for word in --help --version drills report 'run --help' status; do
+    for word in --help --version drills report 'run --help' status 'history exam' 'observe --store postgres'; do
         # shellcheck disable=SC2086 # the words are to be split
         run env PATH="$scratch/bin" "$tree/muster" $word
-        check "$word needs no package" all 'ended 0' silent
+        check "$word does not need etcd" all 'ended 0' silent
     done
     if [ "$(id -u)" != 0 ]; then
         run env PATH="$scratch/bin" "$tree/muster" run

@@ -11,7 +11,7 @@ trap 'rm -rf "$scratch"' EXIT
 trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
 code=0
-unset MUSTER_INSIDE_LAB MUSTER_LAB_FRESH MUSTER_STATE_HOME
+unset MUSTER_INSIDE_LAB MUSTER_STATE_HOME
 
 # at_least N FILE PATTERN: exit 0 if at least N results match. A sample in which nothing happened proves nothing.
 at_least() {

@@ -13,7 +13,7 @@ scratch=$(mktemp -d "${TMPDIR:-/tmp}/muster-secrets.XXXXXX") || exit 1
 . "$tree/cli/launcher/jdk.sh"
 find_jdk java || exit 1
 code=0
-unset MUSTER_INSIDE_LAB MUSTER_LAB_FRESH
+unset MUSTER_INSIDE_LAB
 mkdir "$scratch/home" "$scratch/temporary" "$scratch/printed"
 export MUSTER_STATE_HOME="$scratch/state" HOME="$scratch/home" TMPDIR="$scratch/temporary"
 export MUSTER_JAVA_OPTIONS="-Djava.io.tmpdir=$TMPDIR -Duser.home=$HOME"

@@ -12,7 +12,7 @@ trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
 . "$tree/cli/launcher/enter-lab.sh"
 make_jdk "$scratch/jdk" 25.0.1
-unset MUSTER_INSIDE_LAB MUSTER_LAB_FRESH
+unset MUSTER_INSIDE_LAB
 export JAVA_HOME="$scratch/jdk" JAVA_SEEN="$scratch/java" MUSTER_STATE_HOME="$scratch/a state"
 cd "$scratch" || exit 1
 touch "$tree/cli/target/stamp"
