@@ -88,6 +88,7 @@ class RunbookCommandTest {
         int line = good.substring(0, good.indexOf("etcdctl endpoint status")).split("\n", -1).length;
 
         Typed found = muster("runbook", "check", page.toString());
+        assertThat(muster("runbook", "check", folder.toString())).isEqualTo(found);
         assertThat(found.exit()).isEqualTo(1);
         assertThat(found.out())
                 .contains(

@@ -48,7 +48,10 @@ public final class RunbookCheckCommand implements Callable<Integer> {
     /** The index of a folder with pages, which is no page itself. */
     private static final String INDEX = "README.md";
 
-    @Parameters(paramLabel = "FILE", arity = "0..*", description = "Pages to check (default: those of Muster).")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "Pages or folders to check (default: those of Muster).")
     private List<Path> files = List.of();
 
     @Mixin
@@ -67,8 +70,11 @@ public final class RunbookCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         RunbookCheck check = new RunbookCheck(this::current, LocalDate.now(ZoneOffset.UTC));
-        List<Path> pages = (files.isEmpty() ? installed() : files)
-                .stream().filter(file -> !file.endsWith(INDEX)).toList();
+        List<Path> pages = new ArrayList<>();
+        for (Path path :
+                files.isEmpty() ? List.of(RunbookCommand.installed(context).path()) : files) {
+            pages.addAll(pagesAt(path));
+        }
         List<Found> found = new ArrayList<>();
         for (Path page : pages) {
             for (Problem problem : check.problems(read(page))) {
@@ -94,9 +100,11 @@ public final class RunbookCheckCommand implements Callable<Integer> {
         return found.isEmpty() ? Exit.OK : 1;
     }
 
-    private List<Path> installed() throws IOException {
-        try (Stream<Path> all = Files.list(RunbookCommand.installed(context).path())) {
-            return all.filter(file -> file.toString().endsWith(".md")).sorted().toList();
+    private static List<Path> pagesAt(Path path) throws IOException {
+        try (Stream<Path> all = Files.isDirectory(path)
+                ? Files.list(path).filter(file -> file.toString().endsWith(".md"))
+                : Stream.of(path)) {
+            return all.filter(file -> !file.endsWith(INDEX)).sorted().toList();
         }
     }
 
