@@ -126,7 +126,9 @@ final class Commands {
                 : all.stream().filter(each -> each.name().equals(word)).toList();
         used.forEach(each -> root.addSubcommand(each.create().get()));
         if (used.isEmpty()) {
-            all.forEach(each -> root.addSubcommand(each.outline()));
+            // The help lists them without picocli, but the parser needs their names to suggest one. The usage line
+            // needs one.
+            (word.isEmpty() ? all.subList(0, 1) : all).forEach(each -> root.addSubcommand(each.outline()));
             root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
             root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(help, all));
         }

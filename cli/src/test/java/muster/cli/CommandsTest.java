@@ -35,7 +35,7 @@ class CommandsTest {
     void namedSubcommand_isTheOnlyOneCreated() {
         assertThat(Commands.of(context("--debug", "status", "run")).getSubcommands())
                 .containsOnlyKeys("status");
-        assertThat(Commands.of(context("--help")).getSubcommands()).hasSizeGreaterThan(20);
+        assertThat(Commands.of(context("--help")).getUsageMessage()).contains("COMMAND", "reconcile", "completion");
         assertThat(Commands.of(context("completion")).getSubcommands()).hasSizeGreaterThan(20);
         assertThat(Commands.of(context("staus")).getSubcommands()).hasSizeGreaterThan(20);
     }

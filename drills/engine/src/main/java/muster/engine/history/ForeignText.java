@@ -37,11 +37,24 @@ public final class ForeignText {
 
     /** Escapes those characters and joins the lines, so that the text cannot imitate a line of Muster's own output. */
     public static String line(String text) {
+        // Every call and every status sample passes through here.
+        if (isPrintableAscii(text)) {
+            return text.strip();
+        }
         return visible(LINE_END.splitAsStream(text)
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("; "))
                 .replace('\t', ' '));
+    }
+
+    private static boolean isPrintableAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < ' ' || text.charAt(at) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean hidden(int point) {
