@@ -68,7 +68,7 @@ state_of() {
     sed 's/^.*) //; s/ .*//' "/proc/$1/stat" 2>/dev/null || echo gone
 }
 
-last_log_line() {
+log_excerpt() {
     tail -n 1 "$log" 2>/dev/null | cut -c 1-400
 }
 
@@ -98,7 +98,7 @@ await_answer() {
     give_up=$(($(date +%s) + ${1:-30}))
     until answer=$(ask "$name" 2 'SELECT 1'); do
         if [ -z "$(postmaster)" ] && [ ! -e "/proc/$pid" ]; then
-            echo "$name: ended at once: $(last_log_line)" >&2
+            echo "$name: ended at once: $(log_excerpt)" >&2
             return 1
         fi
         # After a copy, the server may have much WAL to replay before it accepts connections.
@@ -106,7 +106,7 @@ await_answer() {
             *'starting up'* | *'not yet accepting connections'*) give_up=$(($(date +%s) + ${1:-30})) ;;
         esac
         if [ "$(date +%s)" -gt "$give_up" ]; then
-            echo "$name: does not answer on $address:5432: $answer; $(last_log_line)" >&2
+            echo "$name: does not answer on $address:5432: $answer; $(log_excerpt)" >&2
             return 1
         fi
         sleep 0.02
@@ -159,7 +159,7 @@ wake() {
 is_paused() {
     pid=$(postmaster)
     if [ -z "$pid" ]; then
-        echo "$name: no process: $(last_log_line)"
+        echo "$name: no process: $(log_excerpt)"
         exit 1
     fi
     for each in $(processes); do
@@ -182,7 +182,7 @@ is_paused() {
 answers() {
     pid=$(postmaster)
     if [ -z "$pid" ]; then
-        echo "$name: no process: $(last_log_line)"
+        echo "$name: no process: $(log_excerpt)"
         exit 1
     fi
     if ! answer=$(ask "$name" 2 'SELECT 1'); then
@@ -212,7 +212,7 @@ is_down() {
 runs() {
     pid=$(postmaster)
     if [ -z "$pid" ]; then
-        echo "$name: no process: $(last_log_line)"
+        echo "$name: no process: $(log_excerpt)"
         exit 1
     fi
     if ! answer=$(connect); then

@@ -120,7 +120,7 @@ follow() {
     upstream "$1"
     kill -HUP "$(postmaster)"
     if ! await_stream "$(timeline_of "$1")" 10; then
-        echo "$name: does not stream from $1: ${seen:-nothing}; $(last_log_line)" >&2
+        echo "$name: does not stream from $1: ${seen:-nothing}; $(log_excerpt)" >&2
         exit 1
     fi
     echo "$name: streams from $1"
@@ -158,7 +158,7 @@ stream_from() {
     await_answer
     slots
     if ! await_stream "$(timeline_of "$1")" 20; then
-        echo "$name: does not stream from $1: ${seen:-nothing}; $(last_log_line)" >&2
+        echo "$name: does not stream from $1: ${seen:-nothing}; $(log_excerpt)" >&2
         exit 1
     fi
     echo "$name: streams from $1 on timeline $(timeline_of "$1")"
@@ -280,10 +280,10 @@ rejoin_standby() {
     fi
     # A standby also has the history files of timelines that it cannot follow: the last replayed WAL shows which timeline it is on.
     if [ "$(ask "$name" 2 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')" = "$rival_timeline" ]; then
-        echo "$name: does not stream from $rival: ${seen:-nothing}; $(last_log_line)" >&2
+        echo "$name: does not stream from $rival: ${seen:-nothing}; $(log_excerpt)" >&2
         exit 1
     fi
-    echo "$name: went further than $rival did: $(last_log_line)"
+    echo "$name: went further than $rival did: $(log_excerpt)"
     rewind
 }
 
@@ -326,7 +326,7 @@ rejoin() {
 well() {
     pid=$(postmaster)
     if [ -z "$pid" ]; then
-        echo "$name: no process: $(last_log_line)"
+        echo "$name: no process: $(log_excerpt)"
         exit 1
     fi
     if ! recovery=$(ask "$name" 2 'SELECT pg_is_in_recovery()'); then

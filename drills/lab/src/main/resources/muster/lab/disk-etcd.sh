@@ -26,7 +26,7 @@ admit_clients() {
     :
 }
 
-last_log_line() {
+log_excerpt() {
     grep -o '[a-z]* [^ "]*: no space left on device' | tail -n 1 | sed 's#^.*/##'
 }
 

@@ -39,7 +39,7 @@ admit_clients() {
     sql 'SELECT 1' >/dev/null || :
 }
 
-last_log_line() {
+log_excerpt() {
     grep -i 'PANIC: .*: no space left on device' | tail -n 1 | sed 's/^.*\(PANIC\):  */\1: /' | cut -c 1-300
 }
 

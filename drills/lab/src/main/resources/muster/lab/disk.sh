@@ -77,7 +77,7 @@ case $verb in
             exit 1
         fi
         gone=$(is_down) || { echo "$gone" && exit 1; }
-        words=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | last_log_line)
+        words=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | log_excerpt)
         if [ -z "$words" ]; then
             echo "$name: no process, but its log does not say that space ran out"
             exit 1

@@ -56,7 +56,7 @@ get() {
 }
 
 # Prints the message of the last log line above level info, or the last line as it is if it is not JSON.
-last_log_line() {
+log_excerpt() {
     tail -n 50 "$log" 2>/dev/null | grep -v '"level":"\(debug\|info\)"' | tail -n 1 |
         sed 's/^{.*"msg":"\([^"]*\)".*"error":"\(\([^"\\]\|\\.\)*\)".*/\1: \2/; s/^{.*"msg":"\([^"]*\)".*/\1/' | cut -c 1-300
 }
@@ -111,12 +111,12 @@ start() {
     until connect >/dev/null; do
         rounds=$((rounds - 1))
         if [ "$rounds" = 0 ]; then
-            echo "$name: does not take connections on $at: $(last_log_line)" >&2
+            echo "$name: does not take connections on $at: $(log_excerpt)" >&2
             exit 1
         fi
         find_process
         if [ -z "$pid" ]; then
-            echo "$name: ended at once: $(last_log_line)" >&2
+            echo "$name: ended at once: $(log_excerpt)" >&2
             exit 1
         fi
         sleep 0.01

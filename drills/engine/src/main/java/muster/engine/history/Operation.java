@@ -100,13 +100,6 @@ public record Operation(
                 late);
     }
 
-    /** Returns a copy with a response that arrived after its client had stopped waiting. */
-    public Operation withLateAnswer(Late answer) {
-        return new Operation(
-                id, client, process, kind, key, argument, expected, endpoint, dueNanos, sentNanos, doneNanos, outcome,
-                answer);
-    }
-
     /** True if the call may change the store. */
     public boolean mutates() {
         return kind.mutates();

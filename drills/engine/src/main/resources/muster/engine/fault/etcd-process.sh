@@ -5,7 +5,7 @@
 #   find_process   sets pid; empty if the process does not run
 #   connect        connects to etcd; prints the error
 #   ask SECONDS    prints the first line of etcd's response to an HTTP request
-#   last_log_line     prints the process's last message
+#   log_excerpt     prints the process's last message
 #   start          starts the process, if it does not run, and waits until etcd accepts connections
 #   hold_down      prevents restarts
 #   end_process    requests an orderly exit
@@ -53,7 +53,7 @@ require_process() {
 require_running() {
     find_process
     if [ -z "$pid" ]; then
-        echo "$name: no process$unit: $(last_log_line)"
+        echo "$name: no process$unit: $(log_excerpt)"
         exit 1
     fi
 }

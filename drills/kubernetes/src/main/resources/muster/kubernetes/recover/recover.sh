@@ -87,7 +87,7 @@ serves() {
     esac
 }
 
-last_log_line() {
+log_excerpt() {
     journalctl --unit=k3s --lines=3 --output=cat --no-pager 2>/dev/null | cut -c 1-200 | tr '\n' ' '
 }
 
@@ -149,7 +149,7 @@ run_with() {
     printf '[Service]\nType=exec\nExecStart=\nExecStart=%s\n%s' "$command" "$extra" >"$settings"
     systemctl daemon-reload
     systemctl reset-failed k3s 2>/dev/null || :
-    systemctl start k3s || fail "k3s does not start: $(last_log_line)"
+    systemctl start k3s || fail "k3s does not start: $(log_excerpt)"
 }
 
 # K3s refuses a reset if its configuration names a server to join. This makes a copy of the configuration without that line.
@@ -169,14 +169,14 @@ config_without_server() {
 await_reset() {
     give_up=$(($(uptime_seconds) + 180))
     while main_process && [ -n "$pid" ]; do
-        [ "$(uptime_seconds)" -lt "$give_up" ] || fail "the reset has not finished after 180 s: $(last_log_line)"
+        [ "$(uptime_seconds)" -lt "$give_up" ] || fail "the reset has not finished after 180 s: $(log_excerpt)"
         sleep 0.3
     done
     closing=$(journalctl --unit=k3s --after-cursor="$(cat "$reset_began")" --output=cat --no-pager |
         grep -o 'Managed etcd cluster membership has been reset.*' | tail -n 1 | cut -c 1-80 || :)
     drop_settings
     if [ -z "$closing" ]; then
-        said=$(last_log_line)
+        said=$(log_excerpt)
         [ -e "$flag" ] || rm -f "$reset_began"
         fail "the reset did not say its closing line: $said"
     fi
@@ -301,7 +301,7 @@ Environment=K3S_CONFIG_FILE=$config
         revision=
         until status=$(ask maintenance/status '{}') && [ "$(field leader "$status")" != 0 ] && [ -n "$(field leader "$status")" ] && serves; do
             [ -n "$revision" ] || revision=$(field revision "$status")
-            [ "$(uptime_seconds)" -lt "$give_up" ] || fail "etcd does not serve after 120 s: $(last_log_line)"
+            [ "$(uptime_seconds)" -lt "$give_up" ] || fail "etcd does not serve after 120 s: $(log_excerpt)"
             sleep 0.2
         done
         [ -n "$revision" ] || revision=$(field revision "$status")
@@ -337,7 +337,7 @@ Environment=K3S_CONFIG_FILE=$config
         until status=$(ask maintenance/status '{}') && [ -n "$(field leader "$status")" ] && [ "$(field leader "$status")" != 0 ] &&
             [ "$(field isLearner "$status")" != true ]; do
             main_process
-                [ "$(uptime_seconds)" -lt "$give_up" ] || fail "no voter after 280 s: $(last_log_line)"
+                [ "$(uptime_seconds)" -lt "$give_up" ] || fail "no voter after 280 s: $(log_excerpt)"
             sleep 0.3
         done
         # The running process already knows which server to join. From its next start on it has data and does not need the setting.

@@ -235,7 +235,7 @@ launch() {
     start_with "$@" >>"$log" 2>&1 8>&-
     give_up=$(($(date +%s) + 10))
     until pid=$(head -n 1 "$data/postmaster.pid" 2>/dev/null) && [ -n "$pid" ]; do
-        [ "$(date +%s)" -le "$give_up" ] || fail "PostgreSQL does not start: $(last_log_line)"
+        [ "$(date +%s)" -le "$give_up" ] || fail "PostgreSQL does not start: $(log_excerpt)"
         sleep 0.05
     done
 }

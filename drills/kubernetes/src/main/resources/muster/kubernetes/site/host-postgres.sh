@@ -178,7 +178,7 @@ start_unit() {
     fi
     give_up=$(($(date +%s) + 45))
     until accepts 2; do
-        [ "$(date +%s)" -le "$give_up" ] || fail "$service was started, but port $port accepts no connections: $(last_log_line)"
+        [ "$(date +%s)" -le "$give_up" ] || fail "$service was started, but port $port accepts no connections: $(log_excerpt)"
         sleep 0.1
     done
 }
@@ -282,7 +282,7 @@ stopped_by_others() {
 
 require_answer() {
     [ ! -e "$hold" ] || fail "$service is held down by $settings"
-    accepts 3 || fail "$service does not answer on port $port: $(last_log_line)"
+    accepts 3 || fail "$service does not answer on port $port: $(log_excerpt)"
     state=$(systemctl show --property=ActiveState --value "$service")
     [ "$state" = active ] || fail "PostgreSQL answers on port $port, but $service is $state"
 }

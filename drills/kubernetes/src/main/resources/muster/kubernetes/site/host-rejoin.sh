@@ -44,7 +44,7 @@ keep_as() {
     echo "$kept"
 }
 
-last_log_line() {
+log_excerpt() {
     collected=$(sed -n 's/^stderr //p' "$data/current_logfiles" 2>/dev/null) || :
     [ -z "$collected" ] || log=$(cd "$data" && realpath "$collected")
     last=$(tail -n 1 "$log")
@@ -130,7 +130,7 @@ standby_of() {
     as_owner touch "$data/standby.signal"
     if [ -n "$service" ]; then
         systemctl reset-failed "$service" 2>/dev/null || :
-        systemctl start "$service" || fail "$service does not start: $(last_log_line)"
+        systemctl start "$service" || fail "$service does not start: $(log_excerpt)"
     else
         launch
     fi

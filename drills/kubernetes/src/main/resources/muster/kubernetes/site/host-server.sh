@@ -130,7 +130,7 @@ rewind_to() {
 }
 
 runs() {
-    [ -n "$(processes)" ] || fail "PostgreSQL ended: $(last_log_line)"
+    [ -n "$(processes)" ] || fail "PostgreSQL ended: $(log_excerpt)"
     for each in $(processes); do
         tr '\0' ' ' <"/proc/$each/cmdline" 2>/dev/null | grep -o 'startup.*' || :
     done

@@ -66,7 +66,7 @@ need_space() {
     done
 }
 
-last_log_line() {
+log_excerpt() {
     journalctl "_SYSTEMD_INVOCATION_ID=$(cat "$mark")" --output=cat --no-pager 2>/dev/null |
         grep -o '[^ :"]*: no space left on device' | tail -n 1
 }
@@ -117,7 +117,7 @@ case $verb in
     full)
         [ -s "$mark" ] || { echo "$node: its file system was not filled, $(available) bytes are free" && exit 1; }
         gone=$(server is-down) || { echo "$gone" && exit 1; }
-        words=$(last_log_line)
+        words=$(log_excerpt)
         [ -n "$words" ] || { echo "$node: no process, but its log does not say that space ran out" && exit 1; }
         [ "$(available)" -lt 1048576 ] || { echo "$node: no process, but $(available) bytes are free" && exit 1; }
         echo "$node: no process, and its log says: $words"

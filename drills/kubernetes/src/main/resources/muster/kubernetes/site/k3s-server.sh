@@ -88,7 +88,7 @@ ask() {
         printf %s "${said:-the server closed the HTTP connection, because it requires TLS}"' "$health" 2>&1 | tr -d '\r'
 }
 
-last_log_line() {
+log_excerpt() {
     journalctl "--unit=$service" --lines=1 --output=cat --no-pager 2>/dev/null | cut -c 1-300
 }
 
@@ -103,7 +103,7 @@ start() {
     until_then=$(($(uptime_seconds) + 50))
     until said=$(connect); do
         if [ "$(uptime_seconds)" -ge "$until_then" ]; then
-            echo "$name: $service was started, but etcd does not take connections on $at: ${said:-no answer}; $(last_log_line)" >&2
+            echo "$name: $service was started, but etcd does not take connections on $at: ${said:-no answer}; $(log_excerpt)" >&2
             exit 1
         fi
         sleep 0.1
@@ -139,7 +139,7 @@ serve() {
         echo "$name: neither API server nor kubelet came: $service was restarted, and they listen"
         return 0
     fi
-    echo "$name: $service was restarted, and neither its API server nor its kubelet listens: $(last_log_line)" >&2
+    echo "$name: $service was restarted, and neither its API server nor its kubelet listens: $(log_excerpt)" >&2
     exit 1
 }
 
