@@ -12,7 +12,7 @@ class KubernetesStateSourceTest {
                 .isEqualTo("Ready");
         assertThat(node("{\"type\":\"Ready\",\"status\":\"False\"}")).isEqualTo("NotReady");
         assertThat(node("{\"type\":\"Ready\",\"status\":\"Unknown\"}")).isEqualTo("NotReady (Unknown)");
-        assertThat(node("")).isEqualTo("NotReady (never told)");
+        assertThat(node("")).isEqualTo("NotReady (never reported)");
     }
 
     @Test

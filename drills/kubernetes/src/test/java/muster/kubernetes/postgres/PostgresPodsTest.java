@@ -306,7 +306,7 @@ final class PostgresPodsTest {
         assertThat(group.notes())
                 .contains(
                         "settings: paused, synchronous mode quorum",
-                        "pg-0 by its Patroni 3.0.2: replica, start failed, timeline not told, no position");
+                        "pg-0 by its Patroni 3.0.2: replica, start failed, timeline not reported, no position");
         assertThat(group.findings())
                 .containsExactly(
                         "Patroni is paused: no automatic failover until it is resumed (patronictl resume pg)",
