@@ -43,7 +43,9 @@ public final class ObserveCommand implements Callable<Integer> {
     @Option(names = "--for", paramLabel = "DURATION", description = "Duration, such as 30s or 2m (default: 30s).")
     private @Nullable String duration;
 
-    @Option(names = "--throughput", description = "Write as fast as the store acknowledges, for 5 s. Only in the lab.")
+    @Option(
+            names = "--throughput",
+            description = "Write as fast as the store acknowledges, for 5 s or 25 000 calls. Only in the lab.")
     private boolean throughput;
 
     @Mixin
@@ -82,7 +84,7 @@ public final class ObserveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        // A real cluster would be overloaded, and the history of a longer run would not fit into memory.
+        // A real cluster would be overloaded, and a longer run would fill etcd's quota.
         if (throughput && (site != null || duration != null)) {
             throw UserException.usage(
                     ErrorMessage.of(

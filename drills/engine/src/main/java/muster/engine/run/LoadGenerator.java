@@ -36,6 +36,9 @@ final class LoadGenerator implements AutoCloseable {
 
     private static final int LOCAL_READS_PER_SECOND = 5;
 
+    /** Ends a closed loop early on a fast machine. Until the next compaction, these writes take about a quarter of the lab's etcd quota. */
+    private static final int CLOSED_LOOP_CALL_LIMIT = 25_000;
+
     /** One client of one member. Its calls may overlap, so it assigns process numbers: each number has at most one call at a time. */
     private static final class ClientSession {
         final int number;
@@ -172,7 +175,7 @@ final class LoadGenerator implements AutoCloseable {
     private void sendBackToBack(ClientSession session) {
         warmUp.join();
         SplittableRandom random = new SplittableRandom();
-        while (!stopped && failure.get() == null) {
+        while (!stopped && failure.get() == null && nextOp.get() < CLOSED_LOOP_CALL_LIMIT) {
             inFlight.incrementAndGet();
             Call call = operations.next(nextOp.getAndIncrement(), session.number, random);
             if (!succeeds(session, clock.getAsLong(), call)) {

@@ -134,4 +134,14 @@ class WorkloadKindsTest {
                         .formatted(throughput.perSecond()));
         assertThat(run.findings().accounts().lost()).isZero();
     }
+
+    @Test
+    void closedLoop_endsAtItsCallLimitWithoutAnOutage() throws Exception {
+        Rehearsal.Judged run =
+                run(new Rehearsal(folder), Observation.THROUGHPUT.drill(Duration.ofSeconds(4), "fake", List.of()));
+
+        assertThat(run.findings().accounts().acknowledged()).isLessThanOrEqualTo(25_000 + 32);
+        assertThat(run.findings().sentence()).doesNotContain("Writes stopped");
+        assertThat(run.findings().exit()).isZero();
+    }
 }
