@@ -105,4 +105,9 @@ class RunbookCommandTest {
                         .exit())
                 .isZero();
     }
+
+    @Test
+    void folderWithoutPages_isNotReportedAsGood(@TempDir Path empty) throws Exception {
+        assertThat(muster("runbook", "check", empty.toString()).exit()).isEqualTo(64);
+    }
 }

@@ -75,6 +75,10 @@ public final class RunbookCheckCommand implements Callable<Integer> {
                 files.isEmpty() ? List.of(RunbookCommand.installed(context).path()) : files) {
             pages.addAll(pagesAt(path));
         }
+        if (pages.isEmpty()) {
+            throw UserException.usage(
+                    ErrorMessage.of("no-pages", "there is no runbook page to check"), "muster runbook --out DIR");
+        }
         List<Found> found = new ArrayList<>();
         for (Path page : pages) {
             for (Problem problem : check.problems(read(page))) {

@@ -59,4 +59,19 @@ class ComparisonPagesTest {
                         "<a href=\"../runs/throughput/1/report.html\">at least 450 writes/s",
                         "<a href=\"../runs/observe/1/report.html\">median ");
     }
+
+    @Test
+    void nameOfARunFolder_cannotEndItsLink(@TempDir Path state) throws Exception {
+        JudgedRun run =
+                new JudgedRun("etcd-leader-kill/a) <b>", SampleEvidence.report().findings());
+
+        List<Path> pages = ComparisonPages.write(
+                StoreComparison.of("postgres", "etcd", List.of(run)),
+                state.resolve("comparison"),
+                state.resolve("runs"));
+
+        assertThat(Files.readString(pages.get(1)))
+                .contains("/a%29%20%3Cb%3E/report.html)")
+                .doesNotContain("<b>");
+    }
 }

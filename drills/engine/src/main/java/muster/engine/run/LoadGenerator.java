@@ -166,19 +166,21 @@ final class LoadGenerator implements AutoCloseable {
 
     private void warmUp(ClientSession session, double ratePerSecond, CallSource source) {
         SplittableRandom random = new SplittableRandom();
-        warmUp.start(ClientWarmUp.calls(ratePerSecond), () -> {
-            inFlight.incrementAndGet();
-            return succeeds(session, clock.getAsLong(), source.next(nextOp.getAndIncrement(), random));
-        });
+        warmUp.start(
+                ClientWarmUp.calls(ratePerSecond),
+                () -> sendNow(session, source.next(nextOp.getAndIncrement(), random)));
+    }
+
+    private boolean sendNow(ClientSession session, Call call) {
+        inFlight.incrementAndGet();
+        return succeeds(session, clock.getAsLong(), call);
     }
 
     private void sendBackToBack(ClientSession session) {
         warmUp.join();
         SplittableRandom random = new SplittableRandom();
         while (!stopped && failure.get() == null && nextOp.get() < CLOSED_LOOP_CALL_LIMIT) {
-            inFlight.incrementAndGet();
-            Call call = operations.next(nextOp.getAndIncrement(), session.number, random);
-            if (!succeeds(session, clock.getAsLong(), call)) {
+            if (!sendNow(session, operations.next(nextOp.getAndIncrement(), session.number, random))) {
                 // A member that refuses at once would otherwise fill the history.
                 LockSupport.parkNanos(ClientWarmUp.PAUSE_AFTER_FAILURE.toNanos());
             }

@@ -1,7 +1,5 @@
 package muster.pages.history;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.history.Codec;
 import muster.pages.history.LinkedTable.Entry;
+import muster.pages.markup.PageFile;
 import muster.pages.picture.TrendPicture;
 import muster.pages.picture.TrendPicture.Group;
 import muster.pages.picture.TrendPicture.Point;
@@ -176,7 +175,8 @@ record DrillSection(
             }
             cells.add(Entry.links(run.files().stream()
                     .map(file -> Entry.link(
-                            LINK_TEXTS.getOrDefault(file, file), href("runs/%s/%s".formatted(run.run(), file))))
+                            LINK_TEXTS.getOrDefault(file, file),
+                            PageFile.href("runs/%s/%s".formatted(run.run(), file))))
                     .toList()));
             table.row(cells);
         }
@@ -191,14 +191,5 @@ record DrillSection(
 
     private static String capital(String title) {
         return Character.toUpperCase(title.charAt(0)) + title.substring(1);
-    }
-
-    /** Converts a path relative to the page to a link. */
-    static String href(String path) {
-        try {
-            return new URI(null, null, path, null).toASCIIString();
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(path, e);
-        }
     }
 }

@@ -1,6 +1,8 @@
 package muster.pages.markup;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,5 +27,17 @@ public final class PageFile {
         // Files.writeString would reject the whole file because of a single lone surrogate in a server's error message.
         Files.write(fresh, ForeignText.visible(text).getBytes(StandardCharsets.UTF_8));
         return Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Converts a path relative to the page to a link for HTML and Markdown. */
+    public static String href(String path) {
+        try {
+            return new URI(null, null, path, null)
+                    .toASCIIString()
+                    .replace("(", "%28")
+                    .replace(")", "%29");
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(path, e);
+        }
     }
 }

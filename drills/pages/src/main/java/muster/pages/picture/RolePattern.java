@@ -4,7 +4,7 @@ import java.util.Arrays;
 import muster.engine.history.Terminology;
 
 /** A member's role, and how it is drawn. Each role has its own pattern, so that roles can be distinguished without color. */
-enum RolePattern {
+public enum RolePattern {
     LEADER("leader", "leader", ""),
     FOLLOWER("follower", "follower", ""),
     LEARNER("learner", "learner", "M1 5.5h5"),
@@ -24,11 +24,16 @@ enum RolePattern {
     }
 
     /** Returns the role for a lane's state. */
-    static RolePattern of(String state) {
+    public static RolePattern of(String state) {
         return Arrays.stream(values())
                 .filter(part -> part.state.equals(state))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no part is called " + state));
+    }
+
+    /** Returns the role's name for any store. */
+    public String label() {
+        return label;
     }
 
     String css() {

@@ -10,6 +10,7 @@ import muster.engine.report.comparison.DurationSpread;
 import muster.engine.report.comparison.HealthyState;
 import muster.engine.report.comparison.ScenarioCost;
 import muster.engine.report.comparison.StoreComparison;
+import muster.pages.markup.PageFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,11 +147,10 @@ public record ComparisonView(
     }
 
     private static String report(String runs, String run) {
-        return runs.isEmpty() ? "" : "%s/%s/report.html".formatted(runs, run);
+        return runs.isEmpty() ? "" : PageFile.href("%s/%s/report.html".formatted(runs, run));
     }
 
     private static String cost(ScenarioCost side) {
-
         String gap = side.outage();
         if (side.lost() > 0) {
             return "%s, %s lost".formatted(gap, Quantities.grouped(side.lost()));
@@ -190,7 +190,6 @@ public record ComparisonView(
                 String.valueOf(right.runs().size())));
         rows.add(row("timers", timers(left), timers(right)));
         rows.add(row("without a write", outage(left), outage(right)));
-
         rows.add(row("promotion to first write", spread(left.afterOrder()), spread(right.afterOrder())));
         rows.add(row("recovery to redundancy", spread(left.redundancy()), spread(right.redundancy())));
         rows.add(row("two leaders at once", twoLeaders(left), twoLeaders(right)));

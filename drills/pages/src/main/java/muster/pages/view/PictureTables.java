@@ -7,6 +7,7 @@ import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
 import muster.engine.report.Findings.Stretch;
 import muster.engine.report.Report;
+import muster.pages.picture.RolePattern;
 
 /** Tables with the same data as the picture, for screen readers. */
 final class PictureTables {
@@ -49,7 +50,7 @@ final class PictureTables {
         for (Stretch stretch : lane.stretches()) {
             table.row(
                     name,
-                    stretch.state().replace("garbled", "invalid answer").replace('-', ' '),
+                    RolePattern.of(stretch.state()).label(),
                     stretch.term() > 0 ? Long.toString(stretch.term()) : "–",
                     Quantities.moment(stretch.fromNanos() - zeroNanos),
                     Quantities.moment(stretch.toNanos() - zeroNanos));
