@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.exam.Incident;
 import muster.lab.Lab;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IncidentInjectorTest {
 
+    /** With {@code -Dmuster.seeds=100}, the incidents of that many seeds follow the one of each kind. */
+    private static final int SEEDS = Integer.getInteger("muster.seeds", 0);
+
     @TempDir
     private Path folder;
 
@@ -30,10 +34,15 @@ class IncidentInjectorTest {
                 .lab()
                 .facts();
         try {
-            LabProcess.Result result = LabProcess.run(insideLab(facts), Duration.ofMinutes(4));
+            LabProcess.Result result =
+                    LabProcess.run(insideLab(facts), Duration.ofMinutes(4).plusSeconds(4L * SEEDS));
             assertThat(result.ok()).as(result.shell().toString()).isTrue();
             assertThat(result.shell().out().lines())
-                    .containsExactlyElementsOf(Stream.of(Incident.Kind.values())
+                    .containsExactlyElementsOf(Stream.concat(
+                                    Stream.of(Incident.Kind.values()),
+                                    IntStream.range(0, SEEDS)
+                                            .mapToObj(seed -> Incident.choose(3, seed, "p2")
+                                                    .kind()))
                             .map(kind -> kind + ": affected, recovered")
                             .toList());
         } finally {
@@ -56,7 +65,8 @@ class IncidentInjectorTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Incidents.class.getName(),
-                folder.toString()));
+                folder.toString(),
+                String.valueOf(SEEDS)));
         return command;
     }
 
@@ -75,20 +85,27 @@ class IncidentInjectorTest {
                     case ENDED, SUSPENDED, CUT_OFF -> "m2";
                     case REPLAY_PAUSED, SECOND_PRIMARY -> injector.standby();
                 };
-                List<Path> files = labFiles(Path.of(arguments[0]));
-                injector.inject(new Incident(Duration.ZERO, member, kind));
-                assertThat(labFiles(Path.of(arguments[0])))
-                        .as("files after %s", kind)
-                        .isSubsetOf(files);
-                assertThat(ProcessHandle.current().descendants())
-                        .as("processes after %s", kind)
-                        .isEmpty();
-                boolean affected = await(injector, true);
-                injector.recover();
-                System.out.println(kind
-                        + (affected ? ": affected" : ": not affected")
-                        + (await(injector, false) ? ", recovered" : ", not recovered"));
+                cause(new Incident(Duration.ZERO, member, kind), injector, Path.of(arguments[0]));
             }
+            for (int seed = 0; seed < Integer.parseInt(arguments[1]); seed++) {
+                cause(Incident.choose(3, seed, injector.standby()), injector, Path.of(arguments[0]));
+            }
+        }
+
+        private static void cause(Incident incident, IncidentInjector injector, Path lab)
+                throws InterruptedException, IOException {
+            Incident.Kind kind = incident.kind();
+            List<Path> files = labFiles(lab);
+            injector.inject(incident);
+            assertThat(labFiles(lab)).as("files after %s", kind).isSubsetOf(files);
+            assertThat(ProcessHandle.current().descendants())
+                    .as("processes after %s", kind)
+                    .isEmpty();
+            boolean affected = await(injector, true);
+            injector.recover();
+            System.out.println(kind
+                    + (affected ? ": affected" : ": not affected")
+                    + (await(injector, false) ? ", recovered" : ", not recovered"));
         }
 
         /** Returns the files of the lab and of its nodes, without the servers' data. */
