@@ -7,16 +7,14 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Enumeration;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
+import java.util.stream.Stream;
 
 /**
- * Rewrites the classes of a library in the class file format of this JDK: {@code java UpdateClasses.java JAR}. The ahead-of-time cache
+ * Rewrites the classes of a package in the class file format of this JDK: {@code java UpdateClasses.java JAR PACKAGE}. The ahead-of-time cache
  * leaves out classes whose format is older than Java 6, so that each start would read and verify them again. Their code stays the same.
  */
 final class UpdateClasses {
@@ -26,23 +24,18 @@ final class UpdateClasses {
     private UpdateClasses() {}
 
     public static void main(String[] arguments) throws IOException {
-        Path library = Path.of(arguments[0]);
-        Path updated = Path.of(library + ".new");
-        try (ZipFile from = new ZipFile(library.toFile());
-                ZipOutputStream to = new ZipOutputStream(Files.newOutputStream(updated));
-                URLClassLoader loader = new URLClassLoader(new URL[] {library.toUri().toURL()})) {
+        Path jar = Path.of(arguments[0]);
+        try (FileSystem content = FileSystems.newFileSystem(jar);
+                Stream<Path> files = Files.walk(content.getPath(arguments[1]));
+                URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
             ClassFile format = ClassFile.of(
                     ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
                     ClassFile.ClassHierarchyResolverOption.of(
                             ClassHierarchyResolver.ofResourceParsing(loader).orElse(ClassHierarchyResolver.defaultResolver())));
-            for (Enumeration<? extends ZipEntry> entries = from.entries(); entries.hasMoreElements(); ) {
-                ZipEntry entry = entries.nextElement();
-                byte[] content = from.getInputStream(entry).readAllBytes();
-                to.putNextEntry(new ZipEntry(entry.getName()));
-                to.write(entry.getName().endsWith(".class") ? update(format, content) : content);
+            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                Files.write(file, update(format, Files.readAllBytes(file)));
             }
         }
-        Files.move(updated, library, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static byte[] update(ClassFile format, byte[] content) {

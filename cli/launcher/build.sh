@@ -1,7 +1,6 @@
 # Sourced by muster, after packages.sh, if the build is older than the sources.
 
-# build: updates cli/target, or exits with 3. If two launches run at once, only one builds. Installs the packages that the build needs together
-# with those of $programs, which the command needs.
+# build: updates cli/target, or exits with 3. If two launches run at once, only one builds. Installs the packages that the build needs.
 build() {
     if ! mkdir -p "$target" 2>/dev/null || ! [ -w "$target" ]; then
         echo "muster: the build in $target is missing or older than the sources, and you may not write there:" \
@@ -9,6 +8,9 @@ build() {
         exit 3
     fi
     require_jdk muster "$installing" javac || exit 3
+    # An ordinary user who must install Maven gets one command, which also installs what the first drill needs.
+    programs=''
+    present mvn || [ "$(id -u)" = 0 ] || programs="etcd $lab_programs"
     # shellcheck disable=SC2086 # it is several words
     require muster "$installing" mvn flock $programs || exit 3
     log="$target/build.log"
@@ -38,12 +40,10 @@ build() {
 # build's log says why it is missing. Uses two steps, because the JDK's single-step mode does not support a path with a space.
 train() {
     rm -f "$target/muster.aot" "$target/muster.aot.jdk"
-    set -- -XX:AOTConfiguration="$target/muster.aot.config" -Xmx512m -XX:+UseSerialGC \
-        --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
-        -Dmuster.home="$home" -cp "$target/muster.jar"
+    set -- -XX:AOTConfiguration="$target/muster.aot.config" @"$home/cli/launcher/jvm.options" -Dmuster.home="$home" -cp "$target/muster.jar"
     {
-        "$java_home/bin/java" "$home/cli/launcher/UpdateClasses.java" "$target"/lib/picocli-[0-9]*.jar &&
-            PGSSLMODE=disable "$java_home/bin/java" -cp "$target/muster.jar" "$home/cli/launcher/TrainingServers.java" \
+        "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$home/cli/launcher/UpdateClasses.java" "$target/muster.jar" picocli &&
+            PGSSLMODE=disable "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$target/muster.jar" "$home/cli/launcher/TrainingServers.java" \
                 "$java_home/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining \
                 'status --endpoints @etcd@' 'status --servers @postgres@' drills 'runbook etcd-leader-kill' --help &&
             "$java_home/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@"

@@ -1,4 +1,4 @@
-# Sourced by muster. Detects a running lab and enters its namespaces before Java starts: a JVM is multithreaded from
+# Sourced by muster and lab.sh. Detects a running lab and enters its namespaces before Java starts: a JVM is multithreaded from
 # the start, and a multithreaded process cannot join a user namespace.
 
 lab_file="${MUSTER_STATE_HOME:-${XDG_STATE_HOME:-${HOME:-}/.local/state}/muster}/lab/enter"
@@ -32,11 +32,6 @@ live_lab() {
     done <"$lab_file"
     [ -n "$init_pid" ] && [ -n "$init_start" ] && [ -n "$client_pid" ] && [ -n "$userns" ] || return 1
     start_of "$init_pid" && [ "$start" = "$init_start" ] && [ -e "/proc/$client_pid/ns/net" ]
-}
-
-# passing_lab: exit 0 if the running lab is ephemeral: a run started it and takes it down at its end.
-passing_lab() {
-    live_lab && grep -q '"passing" : true' "${lab_file%/enter}/lab.json" 2>/dev/null
 }
 
 # enter_lab COMMAND...: executes the command in the client's network namespace of the running lab, in the same directory.

@@ -1,5 +1,8 @@
 # Sourced by muster and verify. Installs Debian packages without starting their servers on this machine.
 
+# What every lab needs beside its servers.
+lab_programs='ip nft perl unshare nsenter setsid flock socat'
+
 # present PROGRAM: exit 0 if this machine has it. Debian installs PostgreSQL's server outside PATH, in one directory per version; the lab needs
 # version 15 or newer. libfaketime is a library, not a program.
 present() {

@@ -7,7 +7,7 @@ journal() {
     return 1
 }
 
-# kill_at_aim: waits for the event, then kills Muster. With a running lab the launcher executes Java, so its process id is Java's.
+# kill_at_aim: waits for the event, then kills Muster. The launcher executes Java, so its process id is Java's.
 kill_at_aim() {
     if [ "$aim" = start ]; then
         milliseconds "$delay"

@@ -43,7 +43,21 @@ check "a report is written again from the evidence alone" all '[ "$code" -le 2 ]
 printf '\ny\ny\nn\ny\n\ny\ny\ny\n\ny\ny\ny\n' | script -qec "'$muster' exam whiteboard" /dev/null >"$scratch/out" 2>&1
 check "the drawings of the exam are checked by their author" printed '9 of 10 points'
 
+# Kills Muster after it has entered its new lab, before the second JVM can take that lab down.
+"$muster" observe >"$scratch/out" 2>&1 &
+entered() { grep -qsa MUSTER_INSIDE_LAB= "/proc/$!/environ"; }
+until entered || ! kill -0 $!; do :; done
+kill -9 $!
+wait $! 2>/dev/null
+check "the watchdog takes down a lab whose command was killed while it entered" all 'printed "healthy after"' 'within 30 no_lab'
+
 muster lab up
+run sh -c 'umask 027; echo umask | "$1" lab shell m1' - "$muster"
+check "a shell of the lab has the user's umask" printed 0027
+cp "$tree/drills/catalog/etcd-follower-kill.yaml" "$scratch/own.yaml"
+ln -s . "$scratch/é '\$x"
+muster plan "$scratch/é '\$x/own.yaml"
+check "arguments arrive unchanged inside the lab" ended 0
 muster run etcd-disk-full --confirm lab
 check "a disk that is not a member's own is never filled" all 'ended 3' 'said "no file system of its own"' \
     'said "lab up --etcd 3 --timers stock --disk-limit 512M"'

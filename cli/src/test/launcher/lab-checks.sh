@@ -1,4 +1,4 @@
-# Sourced by tests.sh: tests how the launcher enters a lab, and how it starts one. The fake lab consists of two sleeping processes
+# Sourced by tests.sh: tests how the launcher enters a lab. The fake lab consists of two sleeping processes
 # in namespaces like those of a real lab.
 
 enter="$MUSTER_STATE_HOME/lab/enter"
@@ -18,17 +18,16 @@ cp "$(command -v sleep)" "$scratch/a) 1 (b"
 lab_checks() {
     write_enter "$init" "$client" "$1"
     inside="net=$(readlink "/proc/$client/ns/net")"
-    for word in status run observe exam plan; do
-        run "$tree/muster" "$word"
-        check "$word enters the live lab as its root, in the same folder (user namespace: $1)" all 'ended 0' silent \
-            'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "folder=$scratch"' 'java_saw "inside=$init"'
-    done
-    ACT='exit 4' run "$tree/muster" run
-    check "an exit code comes out of the lab (user namespace: $1)" ended 4
-    for word in drills runs report doctor completion 'lab status' --help --version 'run --help'; do
+    run "$tree/muster" status
+    check "status enters the live lab as its root, in the same folder (user namespace: $1)" all 'ended 0' silent \
+        'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "folder=$scratch"' 'java_saw "inside=$init"'
+    ACT='exit 4' run sh "$tree/cli/launcher/lab.sh" enter "$JAVA_HOME/bin/java" 'a  b'
+    check "Java's command runs again inside, and its exit code comes out (user namespace: $1)" all 'ended 4' silent \
+        'java_saw "arg=a  b"' 'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "inside=$init"'
+    for word in drills heal 'lab status' 'status --site home' 'run --help'; do
         # shellcheck disable=SC2086 # the words are to be split
-        run "$tree/muster" $word
-        check "$word stays outside the lab (user namespace: $1)" all 'ended 0' '! java_saw "$inside"' 'java_saw "inside="'
+        run env MUSTER_INSIDE_LAB=1 "$tree/muster" $word
+        check "$word starts outside the lab (user namespace: $1)" all 'ended 0' '! java_saw "$inside"' 'java_saw "inside="'
     done
     join='--preserve-credentials'
     [ "$1" = 1 ] && join="$join --user=/proc/$init/ns/user"
@@ -46,14 +45,6 @@ lab_checks() {
     sed -i "s|^CLIENT_PID.*|CLIENT_PID=\$(touch '$scratch/ran')|" "$enter"
     run "$tree/muster" status
     check "the lab's file is read, never executed (user namespace: $1)" all 'java_saw "inside="' '! [ -e "$scratch/ran" ]'
-
-    rm -f "$enter"
-    write_enter "$init" "$client" "$1"
-    mv "$enter" "$enter.later"
-    ACT='[ -n "${MUSTER_INSIDE_LAB:-}" ] && exit 1; mv "$MUSTER_STATE_HOME/lab/enter.later" "$MUSTER_STATE_HOME/lab/enter"; exit 200' \
-        run "$tree/muster" run 'a  b'
-    check "code 200 starts the same command again inside (user namespace: $1)" all 'ended 1' silent \
-        'same "$(grep -c -x "arg=a  b" "$scratch/java")" 2' 'java_saw "$inside"' 'java_saw "inside=$init"'
     rm -f "$enter"
 }
 
@@ -97,11 +88,9 @@ for word in run status reconcile drills 'lab up'; do
     run "$tree/muster" $word
     check "$word makes files for their owner alone" java_saw umask=0077
 done
-run "$tree/muster" lab shell
-check "a shell of the lab keeps the user's umask" java_saw umask=0022
 
-ACT='exit 200' run "$tree/muster" run
-check "a lab that came up and cannot be entered is said in one line, exit 70" all 'ended 70' one_line 'said enter'
+run sh "$tree/cli/launcher/lab.sh" enter "$JAVA_HOME/bin/java"
+check "a lab that cannot be entered is reported, exit 3" all 'ended 3' java_not_started 'said "next: muster lab status"'
 for code_wanted in 0 1 2 3 64 70; do
     ACT="exit $code_wanted" run "$tree/muster" observe
     check "without a lab, exit code $code_wanted is passed on" ended "$code_wanted"

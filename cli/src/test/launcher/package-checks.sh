@@ -5,19 +5,17 @@ mkdir -p "$scratch/bin"
 for folder in /bin /usr/bin /sbin /usr/sbin; do ln -sf "$folder"/* "$scratch/bin/" 2>/dev/null; done
 rm -f "$scratch/bin/etcd"
 
-run env PATH="$scratch/bin" "$tree/muster" --no-install run
+# Java decides which servers a lab needs, so these checks use the real one.
+without_etcd() { run env JAVA_HOME="$real_jdk" PATH="$scratch/bin" "$tree/muster" "$@"; }
 if ! [ -e /usr/sbin/etcd ] && ! [ -e /sbin/etcd ]; then
-    check "--no-install: what is missing is said in one line, exit 3" all 'ended 3' one_line 'said etcd-server' java_not_started
-    for word in --help --version drills report 'run --help' status 'history exam' 'observe --store postgres'; do
-        # shellcheck disable=SC2086 # the words are to be split
-        run env PATH="$scratch/bin" "$tree/muster" $word
-        check "$word does not need etcd" all 'ended 0' silent
-    done
-    if [ "$(id -u)" != 0 ]; then
-        run env PATH="$scratch/bin" "$tree/muster" run
-        check "an ordinary user is told the line to type, exit 3" all 'ended 3' one_line java_not_started \
-            'said "sudo apt-get install etcd-server$"'
-    fi
+    without_etcd --no-install run etcd-leader-kill
+    check "--no-install: what is missing is named, exit 3" all 'ended 3' 'said "etcd-server, and --no-install"'
+    without_etcd run etcd-leader-kill
+    check "an ordinary user gets the line to type, exit 3" all 'ended 3' 'said "sudo apt-get install etcd-server$"'
+    without_etcd run etcd-leader-kil
+    check "a misspelt drill is reported before any package" all 'ended 64' '! said apt-get'
+    without_etcd observe --store postgres --for 1s
+    check "a lab of PostgreSQL does not need etcd" all '[ "$code" -le 2 ]' '! said apt-get'
 else
     untestable "a machine without etcd" "its etcd is where the launcher always looks"
 fi

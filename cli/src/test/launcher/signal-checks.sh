@@ -1,4 +1,4 @@
-# Sourced by tests.sh: tests the effect of signals while the launcher runs Java to start a lab.
+# Sourced by tests.sh: tests that signals to the launcher reach Java.
 
 java_said() { grep -q "$1" "$scratch/java"; }
 wait_for_end() {

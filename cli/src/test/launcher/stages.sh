@@ -63,8 +63,7 @@ second_start() {
 }
 # Uses the launcher's options, which must match those of the cache, and the mode in which a cache that does not match is an error.
 cache_in_use() {
-    as_ordinary "$JAVA_HOME/bin/java" -XX:AOTCache="$1/cli/target/muster.aot" -XX:AOTMode=on -Xmx512m -XX:+UseSerialGC \
-        -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
+    as_ordinary "$JAVA_HOME/bin/java" -XX:AOTCache="$1/cli/target/muster.aot" -XX:AOTMode=on @"$1/cli/launcher/jvm.options" \
         -cp "$1/cli/target/muster.jar" muster.cli.Main --version >"$scratch/out" && return 0
     cat "$scratch/out" >&2
     return 1

@@ -11,6 +11,7 @@ trap 'exit 143' TERM INT HUP
 
 . "$here/checks.sh"
 . "$tree/cli/launcher/enter-lab.sh"
+real_jdk=${JAVA_HOME:-}
 make_jdk "$scratch/jdk" 25.0.1
 unset MUSTER_INSIDE_LAB
 export JAVA_HOME="$scratch/jdk" JAVA_SEEN="$scratch/java" MUSTER_STATE_HOME="$scratch/a state"

@@ -25,7 +25,11 @@ public final class Main {
      * @param arguments the command line
      */
     public static void main(String[] arguments) {
-        System.exit(start(List.of(arguments)));
+        int exit = start(List.of(arguments));
+        // System.exit searches the class path for a logger, which slows down a short command.
+        if (exit != Exit.OK || Thread.activeCount() > 1) {
+            System.exit(exit);
+        }
     }
 
     /** Prepares the process and runs one command. Returns its exit code, also for an error in a thread that nobody waits for. */

@@ -71,8 +71,17 @@ public final class HealCommand implements Callable<Integer> {
             faults.releaseLock();
             // Keep the test data until all recoveries are complete. An operator may need it to find lost writes.
             boolean recovered = faults.replay() && !recovers;
-            return recovered && keys.remove() ? Exit.OK : Exit.UNRECOVERED;
+            if (!recovered || !keys.remove()) {
+                return Exit.UNRECOVERED;
+            }
         }
+        if (keys.listed().isEmpty()) {
+            return Exit.OK;
+        }
+        // The lab comes last, because its network has no route to other sites.
+        context.launcher().enterLab();
+        context.notice("NOT REMOVED: " + String.join("; ", keys.listed()));
+        return Exit.UNRECOVERED;
     }
 
     /**

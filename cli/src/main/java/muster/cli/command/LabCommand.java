@@ -105,7 +105,7 @@ public final class LabCommand implements Callable<Integer> {
             }
             Optional<K3sLabSpec> order = k3s.order();
             if (order.isPresent()) {
-                if (new LabUpProgress(context).up(order.get()).already()) {
+                if (new LabUpProgress(context).upK3s(order.get()).already()) {
                     context.terminal().err().println("The lab is already up.");
                 }
                 return status(context, format);
@@ -114,7 +114,7 @@ public final class LabCommand implements Callable<Integer> {
                     .lab()
                     .map(running -> flags.spec(running.facts().spec()))
                     .orElseGet(flags::spec);
-            Lab.Started started = new LabUpProgress(context).up(labSpec, false);
+            Lab.Started started = new LabUpProgress(context).up(labSpec);
             if (started.already()) {
                 context.terminal().err().println("The lab is already up.");
                 startStopped(started.lab());
@@ -259,11 +259,13 @@ public final class LabCommand implements Callable<Integer> {
         public Integer call() throws InterruptedException {
             Optional<K3sLab> k3s = context.sites().k3sLab();
             if (k3s.isPresent()) {
+                context.launcher().restoreUmask();
                 return InteractiveProgram.run(k3s.get().enterCommand(member));
             }
             List<String> shell = Lab.require(context.state().lab()).interactiveShell(member);
             boolean postgres = member.startsWith("p");
             suggestTool(context, postgres ? "psql" : "etcdctl", postgres ? "postgresql-client" : "etcd-client");
+            context.launcher().restoreUmask();
             return InteractiveProgram.run(shell);
         }
     }

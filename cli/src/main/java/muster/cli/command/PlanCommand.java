@@ -59,6 +59,9 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (!site.given()) {
+            context.launcher().enterLab();
+        }
         Drill script = context.drills().find(drill).drill();
         if (!site.given()) {
             pods.refuseWithoutSite();

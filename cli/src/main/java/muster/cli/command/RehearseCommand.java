@@ -98,6 +98,9 @@ public final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (site == null) {
+            context.launcher().enterLab();
+        }
         SourcedDrill script = context.drills().find(name);
         return site == null ? inLab(script) : onSite(script, site);
     }

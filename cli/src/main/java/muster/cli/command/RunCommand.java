@@ -76,6 +76,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (site == null) {
+            context.launcher().enterLab();
+        }
         SourcedDrill script = context.drills().find(drill);
         DrillCommandRunner recorder =
                 new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, confirm), metrics);

@@ -56,8 +56,8 @@ public final class SalvageTrialCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (StateLock _ = StateLock.take(context.state(), context.command());
-                ReconciledServers servers = flags.or(reconcile.servers()).open(context, true);
+        try (ReconciledServers servers = flags.or(reconcile.servers()).open(context, true);
+                StateLock _ = StateLock.take(context.state(), context.command());
                 StepJournal journal = StepJournal.untried(context.state().reconciliations(), name)
                         .orElseThrow(SalvageTrialCommand::nothing)) {
             if (!servers.id().equals(journal.begun().instanceId())) {

@@ -136,6 +136,7 @@ public final class StatusCommand implements Callable<Integer> {
                     endpoints.given() ? endpoints.access() : EtcdAccess.plaintext(),
                     servers.given() ? servers.members() : List.of()));
         }
+        context.launcher().enterLab();
         ClusterSelection.requireLab(context, ShellCommand.of("muster", "status"));
         return List.of(StatusSource.lab(context.sites()));
     }

@@ -47,6 +47,11 @@ public record CliContext(
         return new SiteContext(state, environment, new ManualStepPrompt(terminal));
     }
 
+    /** Returns the services of the launcher. */
+    public Launcher launcher() {
+        return new Launcher(this);
+    }
+
     /** Prints a message on standard error. */
     public void notice(String text) {
         terminal.err().println(text);

@@ -21,11 +21,5 @@ public final class Exit {
     /** Muster has an internal error. */
     public static final int DEFECT = 70;
 
-    /**
-     * Tells the launcher that the lab is up, and that it must run the same command again inside the lab's network. Users never see this
-     * code.
-     */
-    public static final int ENTER_LAB = 200;
-
     private Exit() {}
 }

@@ -68,9 +68,11 @@ public final class ReconciledServerFlags {
         if (site != null) {
             return ReconciledServers.ofSite(context.sites(), site, pods.set(), changes);
         }
-        return hosts.given()
-                ? ReconciledServers.onHosts(context.sites(), servers(context))
-                : ReconciledServers.ofLab(context.sites());
+        if (hosts.given()) {
+            return ReconciledServers.onHosts(context.sites(), servers(context));
+        }
+        context.launcher().enterLab();
+        return ReconciledServers.ofLab(context.sites());
     }
 
     /** Returns the command that reconciles the selected servers. */

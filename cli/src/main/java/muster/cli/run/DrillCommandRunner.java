@@ -18,7 +18,6 @@ import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
-import muster.engine.fault.Ledger;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.JournalEntry;
@@ -26,7 +25,6 @@ import muster.engine.history.LeadershipView;
 import muster.engine.history.RunFolder;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
-import muster.engine.report.Reporter;
 import muster.engine.run.Plan;
 import muster.engine.run.Planner;
 import muster.engine.run.RunRequest;
@@ -133,11 +131,7 @@ public final class DrillCommandRunner {
     private Findings report(Drill drill, RunFolder folder) {
         try {
             Evidence evidence = folder.evidence();
-            Report report = Reporter.report(
-                    drill,
-                    evidence,
-                    Ledger.recoveredIn(
-                            context.state().ledger(), evidence.facts().run()));
+            Report report = RunFiles.report(context, drill, evidence);
             RunFiles.write(report, folder);
             return report.findings();
         } catch (IOException e) {

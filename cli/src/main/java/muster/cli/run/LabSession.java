@@ -1,8 +1,6 @@
 package muster.cli.run;
 
-import java.util.Optional;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
 import muster.cli.flags.LabFlags;
 import muster.engine.drill.Drill;
 import muster.lab.Lab;
@@ -12,7 +10,7 @@ import muster.sites.lab.EphemeralLab;
 
 /**
  * Runs an action inside the lab. It starts the lab if necessary, and stops it afterwards if a run started it. A process outside the lab's
- * network ends with {@link Exit#ENTER_LAB}. The launcher then runs the same command again inside that network.
+ * network starts again inside it.
  */
 public final class LabSession {
 
@@ -40,21 +38,16 @@ public final class LabSession {
     }
 
     public int inside(Inside inside) throws InterruptedException {
-        Optional<Lab> up = context.sites().lab();
-        if (up.isEmpty()) {
-            new LabUpProgress(context).up(flags.spec(drill), true);
-            return Exit.ENTER_LAB;
-        }
-        LabFacts facts = up.get().facts();
+        Lab lab = new LabUpProgress(context).enter(() -> flags.spec(drill), keep);
+        LabFacts facts = lab.facts();
         if (!facts.spec().has(drill.store())) {
-            throw up.get().without(drill.store());
+            throw lab.without(drill.store());
         }
         flags.refuseOther(facts.spec());
-        if (!context.sites().insideLab()) {
-            return Exit.ENTER_LAB;
-        }
+
         try (EphemeralLab _ = new EphemeralLab(context.sites(), context.command(), context::notice, keep);
                 OpenCluster cluster = context.sites().drillCluster(drill.store())) {
+            context.launcher().stopWatchdog();
             return inside.run(cluster);
         }
     }

@@ -1,11 +1,14 @@
 package muster.cli.run;
 
+import java.util.List;
+import java.util.function.Supplier;
 import muster.cli.context.CliContext;
 import muster.cli.context.SignalCancellation;
 import muster.cli.context.Terminal;
 import muster.cli.screen.LiveLine;
 import muster.engine.command.Suggestion;
 import muster.lab.Lab;
+import muster.lab.LabSite;
 import muster.lab.LabSpec;
 import muster.lab.k3s.K3sLab;
 import muster.lab.k3s.K3sLabSpec;
@@ -21,8 +24,36 @@ public final class LabUpProgress {
         this.context = context;
     }
 
-    public Lab.Started up(LabSpec spec, boolean ephemeral) throws InterruptedException {
+    /** Starts a lab that stays up. */
+    public Lab.Started up(LabSpec spec) throws InterruptedException {
+        prepare(spec);
+        return start(spec, false);
+    }
+
+    /**
+     * Returns the running lab, after this command has entered it. Starts an ephemeral one if none is up.
+     *
+     * @param keep false to take a new lab down if the command ends before it uses it
+     */
+    Lab enter(Supplier<LabSpec> wanted, boolean keep) throws InterruptedException {
+        if (context.sites().lab().isEmpty() && !context.sites().insideLab()) {
+            LabSpec spec = wanted.get();
+            prepare(spec);
+            if (!keep) {
+                context.launcher().startWatchdog();
+            }
+            var _ = start(spec, true);
+        }
+        context.launcher().enterLab();
+        return Lab.require(context.state().lab());
+    }
+
+    private void prepare(LabSpec spec) throws InterruptedException {
         new K3sLabSite(context.sites()).requireDown();
+        context.launcher().install(LabSite.STORES.stream().filter(spec::has).toList());
+    }
+
+    private Lab.Started start(LabSpec spec, boolean ephemeral) throws InterruptedException {
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
@@ -39,7 +70,9 @@ public final class LabUpProgress {
     }
 
     /** Starts a K3s lab. A signal removes it again. */
-    public K3sLab.Started up(K3sLabSpec spec) throws InterruptedException {
+    public K3sLab.Started upK3s(K3sLabSpec spec) throws InterruptedException {
+        context.launcher().install(List.of("k3s"));
+        context.launcher().restoreUmask();
         K3sLabSite site = new K3sLabSite(context.sites());
         Terminal terminal = context.terminal();
         long before = System.nanoTime();

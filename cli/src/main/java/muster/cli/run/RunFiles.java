@@ -35,8 +35,12 @@ public final class RunFiles {
 
     /** Creates the report of a run from its evidence and the ledger. */
     public static Report report(CliContext context, RunFolder run, Evidence evidence) {
+        return report(context, drill(run, evidence), evidence);
+    }
+
+    static Report report(CliContext context, Drill drill, Evidence evidence) {
         return Reporter.report(
-                drill(run, evidence),
+                drill,
                 evidence,
                 Ledger.recoveredIn(context.state().ledger(), evidence.facts().run()));
     }

@@ -1,9 +1,7 @@
 package muster.cli.run;
 
 import java.util.List;
-import java.util.Optional;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
 import muster.engine.history.UserException;
 import muster.lab.Lab;
 import muster.lab.LabSite;
@@ -41,21 +39,16 @@ public final class TwoStoreLab {
      */
     public int inside(Inside inside) throws InterruptedException {
         Preflight.require(context.sites());
-        Optional<Lab> lab = context.sites().lab();
-        if (lab.isEmpty()) {
-            new LabUpProgress(context).up(NEEDED, true);
-            return Exit.ENTER_LAB;
-        }
+        Lab lab = new LabUpProgress(context).enter(() -> NEEDED, keep);
         for (String store : List.of(LabSite.ETCD, LabSite.POSTGRES)) {
-            if (!lab.get().facts().spec().has(store)) {
-                throw lab.get().without(store);
+            if (!lab.facts().spec().has(store)) {
+                throw lab.without(store);
             }
         }
-        if (!context.sites().insideLab()) {
-            return Exit.ENTER_LAB;
-        }
+
         try (EphemeralLab _ = new EphemeralLab(context.sites(), context.command(), context::notice, keep)) {
-            return inside.run(lab.get());
+            context.launcher().stopWatchdog();
+            return inside.run(lab);
         }
     }
 }

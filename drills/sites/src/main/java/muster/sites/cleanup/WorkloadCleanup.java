@@ -11,7 +11,6 @@ import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
 import muster.engine.run.WorkloadRecord;
 import muster.kubernetes.pods.PodSet;
-import muster.lab.Lab;
 import muster.lab.LabSite;
 import muster.sites.OpenCluster;
 import muster.sites.RegisteredSite;
@@ -41,11 +40,14 @@ public final class WorkloadCleanup {
                 .toList();
     }
 
-    /** Deletes all remaining test data. Returns true if none is left. */
+    /** Deletes the remaining test data; that of a running lab only from inside its network. Returns false if a deletion failed. */
     public boolean remove() throws InterruptedException {
         boolean clean = true;
         for (WorkloadRecord left : WorkloadRecord.in(context.state())) {
             try (left) {
+                if (inRunningLab(left.note()) && !context.insideLab()) {
+                    continue;
+                }
                 output.accept(removed(left));
                 left.forget();
             } catch (UserException | ClusterException e) {
@@ -88,10 +90,15 @@ public final class WorkloadCleanup {
         if (!note.site().equals("lab")) {
             return Optional.of(added(note));
         }
-        Optional<Lab> lab = context.lab();
-        boolean same = lab.isPresent()
-                && new LabSite(lab.get(), note.store()).instanceId().equals(note.instanceId());
-        return same ? Optional.of(context.cluster(note.store())) : Optional.empty();
+        return inRunningLab(note) ? Optional.of(context.cluster(note.store())) : Optional.empty();
+    }
+
+    private boolean inRunningLab(WorkloadRecord.Note note) {
+        return note.site().equals("lab")
+                && context.lab()
+                        .filter(lab ->
+                                new LabSite(lab, note.store()).instanceId().equals(note.instanceId()))
+                        .isPresent();
     }
 
     private Optional<OpenCluster> k3s(WorkloadRecord.Note note) throws InterruptedException {
