@@ -1,4 +1,4 @@
-# Sourced by muster and lab.sh. Detects a running lab and enters its namespaces before Java starts: a JVM is multithreaded from
+# Sourced by muster and helper.sh. Detects a running lab and enters its namespaces before Java starts: a JVM is multithreaded from
 # the start, and a multithreaded process cannot join a user namespace.
 
 lab_file="${MUSTER_STATE_HOME:-${XDG_STATE_HOME:-${HOME:-}/.local/state}/muster}/lab/enter"

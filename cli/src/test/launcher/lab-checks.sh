@@ -21,7 +21,7 @@ lab_checks() {
     run "$tree/muster" status
     check "status enters the live lab as its root, in the same folder (user namespace: $1)" all 'ended 0' silent \
         'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "folder=$scratch"' 'java_saw "inside=$init"'
-    ACT='exit 4' run sh "$tree/cli/launcher/lab.sh" enter "$JAVA_HOME/bin/java" 'a  b'
+    ACT='exit 4' run sh "$tree/cli/launcher/helper.sh" enter "$JAVA_HOME/bin/java" 'a  b'
     check "Java's command runs again inside, and its exit code comes out (user namespace: $1)" all 'ended 4' silent \
         'java_saw "arg=a  b"' 'java_saw "$inside"' 'java_saw "uid=0"' 'java_saw "inside=$init"'
     for word in drills heal 'lab status' 'status --site home' 'run --help'; do
@@ -48,8 +48,8 @@ lab_checks() {
     rm -f "$enter"
 }
 
-# stands PID: exit 0 if the process has executed the program that keeps its namespaces alive. Before that, its user ids may not be mapped yet.
-stands() {
+# holds_namespaces PID: exit 0 if the process has executed the program that keeps its namespaces alive. Before that, its user ids may not be mapped yet.
+holds_namespaces() {
     [ "$(cat "/proc/$1/comm" 2>/dev/null)" = 'a) 1 (b' ]
 }
 
@@ -60,7 +60,7 @@ if [ "$(id -u)" = 0 ]; then
     client=$!
     within 5 other_net "$client" /proc/self/ns/net
     within 5 other_net "$init" /proc/self/ns/net
-    within 5 stands "$client"
+    within 5 holds_namespaces "$client"
     lab_checks 0
     write_enter "$init" "$client" 0
     chown 65534 "$enter"
@@ -72,10 +72,10 @@ fi
 if unshare --user --map-root-user --net true 2>/dev/null; then
     unshare --user --map-root-user --net "$scratch/a) 1 (b" 300 &
     init=$!
-    within 5 stands "$init"
+    within 5 holds_namespaces "$init"
     nsenter --user="/proc/$init/ns/user" --preserve-credentials unshare --net "$scratch/a) 1 (b" 300 &
     client=$!
-    within 5 stands "$client"
+    within 5 holds_namespaces "$client"
     lab_checks 1
     kill "$init" "$client"
 else
@@ -89,8 +89,8 @@ for word in run status reconcile drills 'lab up'; do
     check "$word makes files for their owner alone" java_saw umask=0077
 done
 
-run sh "$tree/cli/launcher/lab.sh" enter "$JAVA_HOME/bin/java"
-check "a lab that cannot be entered is reported, exit 3" all 'ended 3' java_not_started 'said "next: muster lab status"'
+run sh "$tree/cli/launcher/helper.sh" enter "$JAVA_HOME/bin/java"
+check "a lab that cannot be entered is reported, exit 3" all 'ended 3' java_not_started 'on_stderr "next: muster lab status"'
 for code_wanted in 0 1 2 3 64 70; do
     ACT="exit $code_wanted" run "$tree/muster" observe
     check "without a lab, exit code $code_wanted is passed on" ended "$code_wanted"

@@ -107,7 +107,7 @@ public final class Launcher {
         return Stream.concat(
                         Stream.of(
                                 "/bin/sh",
-                                context.home().resolve("cli/launcher/lab.sh").toString()),
+                                context.home().resolve("cli/launcher/helper.sh").toString()),
                         Stream.of(words))
                 .toList();
     }

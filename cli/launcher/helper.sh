@@ -1,11 +1,11 @@
 #!/bin/sh
 # What Java cannot do for a lab by itself (ADR 0018). The class Launcher calls this script.
 #
-#   lab.sh install yes|no|ask SERVER...   installs what a lab with these servers needs: etcd and postgres, or k3s alone
-#   lab.sh enter COMMAND...               executes the command in the network of the running lab
-#   lab.sh watch PID FILE                 takes an ephemeral lab down if the process ends before it has deleted the file
+#   helper.sh install yes|no|ask SERVER...   installs what a lab with these servers needs: etcd and postgres, or k3s alone
+#   helper.sh enter COMMAND...               executes the command in the network of the running lab
+#   helper.sh watch PID FILE                 takes an ephemeral lab down if the process ends before it has deleted the file
 set -u
-home=${0%/cli/launcher/lab.sh}
+home=${0%/cli/launcher/helper.sh}
 . "$home/cli/launcher/enter-lab.sh"
 verb=$1
 shift
