@@ -69,7 +69,7 @@ reported_and_healed() {
 }
 
 settle() {
-    well_within 60 && return 0
+    healthy_within 60 && return 0
     outcome=left detail=$wrong
     "$muster" heal >/dev/null 2>&1
     return 1
@@ -87,7 +87,7 @@ cut_once() {
     wait "$java" 2>/dev/null
     detail=''
     if [ "$3" = deadline ]; then
-        if ! well_within 75; then
+        if ! healthy_within 75; then
             outcome=left detail=$wrong
             return
         fi
@@ -131,7 +131,7 @@ reboot_part() {
         on_node "$hit" 'systemctl reboot' >/dev/null 2>&1
         sleep 10
         outcome=healed detail=''
-        well_within 120 || { outcome=left && detail=$wrong; }
+        healthy_within 120 || { outcome=left && detail=$wrong; }
         [ "$outcome" = left ] || reported_and_healed
         [ "$outcome" != reported ] || outcome=healed
         tell "reboot of $hit in the middle of $(echo "$fault" | tr -d '{}:')" "$outcome" "$detail"
@@ -151,7 +151,7 @@ way_part() {
     outcome=reported detail="the drill ended with $code"
     [ "$code" = 4 ] || { outcome=unreported && detail="the drill ended with $code although its node could not be asked"; }
     sleep 60
-    well_within 120 || { outcome=left && detail=$wrong; }
+    healthy_within 120 || { outcome=left && detail=$wrong; }
     "$muster" heal >"$folder/heal" 2>&1 || { outcome=left && detail=$(tr '\n' ' ' <"$folder/heal"); }
     tell "ssh to $hit cut in the middle of kill" "$outcome" "$detail"
 }

@@ -100,7 +100,7 @@ take_turn() {
     echo "$turn: exit $code, $(figure acknowledged) acknowledged, $(figure lost) lost, $(figure diverged) diverged"
     case $code in
         [012]) ;;
-        *) cat "$folder/out" && anew ;;
+        *) cat "$folder/out" && replace_lab ;;
     esac
     rm -rf "$MUSTER_STATE_HOME/runs"
 }

@@ -81,7 +81,7 @@ take_turn() {
     echo "$turn: $targets targets, state directories: $states: $outcome${detail:+ ($detail)}"
     case $outcome in
         one* | both* | neither*) ;;
-        *) anew ;;
+        *) replace_lab ;;
     esac
 }
 
@@ -108,7 +108,7 @@ judge() {
         outcome='TOGETHER on the nodes' detail=$(head -n 1 "$folder/together")
     elif [ -n "$one" ] && [ -n "$two" ] && overlap "$one" "$two"; then
         outcome='TOGETHER in the journals' detail="$one; $two"
-    elif ! well_within 10; then
+    elif ! healthy_within 10; then
         outcome=left detail=$wrong
     fi
 }

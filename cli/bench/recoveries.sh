@@ -224,13 +224,13 @@ no_old_data() {
 
 # ends_with CODE WORDS COMMAND...: runs muster with this command, and checks its exit code and output.
 ends_with() {
-    wanted=$1 said=$2
+    wanted=$1 response=$2
     shift 2
     "$muster" "$@" >"$folder/out" 2>&1 </dev/null
     code=$?
-    if [ "$code" != "$wanted" ] || ! grep -q -e "$said" "$folder/out"; then
+    if [ "$code" != "$wanted" ] || ! grep -q -e "$response" "$folder/out"; then
         cat "$folder/out"
-        fail "$1 ended with $code, not with $wanted and \"$said\""
+        fail "$1 ended with $code, not with $wanted and \"$response\""
     fi
 }
 

@@ -89,7 +89,7 @@ take_turn() {
     echo "$turn: $signal $moment ms after $from, $fault, lab $lab, $step: ended with ${code:-nothing}, $outcome${detail:+ ($detail)}"
     case $outcome in
         healed | over) ;;
-        *) anew && return ;;
+        *) replace_lab && return ;;
     esac
     [ "$lab" = up ] || "$muster" lab up >"$folder/up" 2>&1 || { cat "$folder/up" && exit 3; }
     rm -rf "$MUSTER_STATE_HOME/runs"
@@ -133,7 +133,7 @@ judge() {
         outcome=left detail=$(open_in_ledger)
     elif [ "$lab" = down ] && ! lab_gone; then
         outcome=left detail='the lab that the drill brought up'
-    elif [ "$lab" = up ] && ! well_within 10; then
+    elif [ "$lab" = up ] && ! healthy_within 10; then
         outcome=left detail=$wrong
     fi
 }

@@ -65,7 +65,7 @@ take_turn() {
     echo "$turn: $fault, $step, $mode: $outcome${detail:+ ($detail)}"
     case $outcome in
         healed | reported | nothing) ;;
-        *) anew ;;
+        *) replace_lab ;;
     esac
 }
 

@@ -50,8 +50,8 @@ row() {
     healthy=$(etcdctl --command-timeout 2s --endpoints "$2" endpoint health 2>&1 | grep -c 'is healthy')
     "$home/muster" status --endpoints "$2" >"$scratch/said" 2>&1
     code=$?
-    said=$(sed -n '1,2{s/^.* · [0-9]* voters\{0,1\} *//;p}' "$scratch/said" | tr -s ' \n' ' ')
-    printf '| %-28s | %6s | %6s | %7s | %-45s | %4s |\n' "$1" "$listed" "$answering" "$healthy" "${said% }" "$code"
+    response=$(sed -n '1,2{s/^.* · [0-9]* voters\{0,1\} *//;p}' "$scratch/said" | tr -s ' \n' ' ')
+    printf '| %-28s | %6s | %6s | %7s | %-45s | %4s |\n' "$1" "$listed" "$answering" "$healthy" "${response% }" "$code"
     stop 1 2 3
     rm -rf "$scratch"/m*
 }

@@ -62,8 +62,8 @@ cut_once() {
     fi
     if [ "$mode" = deadline ]; then
         # A node that is not well now recovers at its deadline. Checks until then would only take processor time.
-        well_within 0 || sleep "$(seconds_to_deadline)"
-        if ! well_within "$heal_seconds"; then
+        healthy_within 0 || sleep "$(seconds_to_deadline)"
+        if ! healthy_within "$heal_seconds"; then
             outcome=left detail=$wrong
             return
         fi
@@ -75,7 +75,7 @@ cut_once() {
         outcome=left detail="heal ended with $code: $(tr '\n' ' ' <"$folder/heal")"
         return
     fi
-    if ! well_within 10; then
+    if ! healthy_within 10; then
         outcome=left detail="after heal: $wrong"
         return
     fi
@@ -93,7 +93,7 @@ nothing_open() {
     "$muster" heal --dry-run >"$folder/next" 2>&1
     ! grep -q '^open: ' "$folder/next" || outcome=unreported detail="the ledger is empty, but: $(tr '\n' ' ' <"$folder/next")"
     [ -z "$(open_on_nodes)" ] || outcome=unreported detail="armed on a node, not in the ledger: $(open_on_nodes | tr '\n' ' ')"
-    well_within 10 || outcome=unreported detail=$wrong
+    healthy_within 10 || outcome=unreported detail=$wrong
     [ "$outcome" = nothing ] || return
     "$muster" heal >"$folder/heal" 2>&1 || outcome=left detail="heal ended with $?: $(tr '\n' ' ' <"$folder/heal")"
     [ -z "$(written)" ] || outcome=left detail="after heal: $(written)"
@@ -110,14 +110,14 @@ written() {
 reported() {
     "$muster" run "$folder/cut-$fault.yaml" --confirm lab >"$folder/next" 2>&1 </dev/null
     code=$?
-    said=$(sed -n 's/^        \([a-z-]* of [mp][0-9]* on lab (.*)\)$/\1/p' "$folder/next" | sort)
-    if [ "$code" != 4 ] || [ "$said" != "$open" ]; then
-        outcome=unreported detail="open: $open; the next start ended with $code and said: $said"
+    response=$(sed -n 's/^        \([a-z-]* of [mp][0-9]* on lab (.*)\)$/\1/p' "$folder/next" | sort)
+    if [ "$code" != 4 ] || [ "$response" != "$open" ]; then
+        outcome=unreported detail="open: $open; the next start ended with $code and said: $response"
         return 1
     fi
     for each in $(open_on_nodes | tr ' ' '_'); do
-        if ! printf '%s\n' "$said" | tr ' ' '_' | grep -q "^${each}_on_lab_"; then
-            outcome=unreported detail="armed on a node and not reported: $each; said: $said"
+        if ! printf '%s\n' "$response" | tr ' ' '_' | grep -q "^${each}_on_lab_"; then
+            outcome=unreported detail="armed on a node and not reported: $each; said: $response"
             return 1
         fi
     done

@@ -52,8 +52,8 @@ result() {
     echo "$line" >>"$results"
 }
 
-# anew: replaces the lab after a test left something, which would affect the next test. Keeps the evidence next to the results file.
-anew() {
+# replace_lab: replaces the lab after a test left something, which would affect the next test. Keeps the evidence next to the results file.
+replace_lab() {
     mkdir -p "$results.kept"
     tar -C "$folder" --exclude=disk --exclude='kept-*' --exclude=lab.templates -czf "$results.kept/$turn.tar.gz" . 2>/dev/null
     "$muster" lab down >/dev/null 2>&1

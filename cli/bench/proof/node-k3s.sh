@@ -22,8 +22,8 @@ unwell() {
             for harm in /var/lib/muster/guard/harms/*; do
                 [ -e "$harm/armed" ] && [ -e "$harm/unhealed" ] && echo "open: $(cat "$harm/what" 2>/dev/null || echo "${harm##*/}")"
             done
-            said=$(timeout 4 bash -c "exec 3<>/dev/tcp/127.0.0.1/2381; printf \"GET /health HTTP/1.0\r\n\r\n\" >&3; cat <&3" 2>/dev/null | tail -n 1)
-            case $said in *\"true\"*) ;; *) echo "etcd says ${said:-nothing}" ;; esac
+            response=$(timeout 4 bash -c "exec 3<>/dev/tcp/127.0.0.1/2381; printf \"GET /health HTTP/1.0\r\n\r\n\" >&3; cat <&3" 2>/dev/null | tail -n 1)
+            case $response in *\"true\"*) ;; *) echo "etcd says ${response:-nothing}" ;; esac
         ' 2>"$folder/ssh.err" | sed "s/^/$each: /" || :
         [ ! -s "$folder/ssh.err" ] || sed "s/^/$each: ssh: /" "$folder/ssh.err"
     done
@@ -50,8 +50,8 @@ uptime_seconds() {
     cut -d . -f 1 /proc/uptime
 }
 
-# well_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
-well_within() {
+# healthy_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
+healthy_within() {
     until_uptime=$(($(uptime_seconds) + $1))
     while :; do
         wrong=$(unwell)

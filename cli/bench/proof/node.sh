@@ -113,8 +113,8 @@ ask_server() {
     timeout 5 psql -XAtqw -v ON_ERROR_STOP=1 -p "$port" -d postgres -c "$2" 2>&1
 }
 
-# well_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
-well_within() {
+# healthy_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
+healthy_within() {
     # Sets the addresses of the servers. Asks Muster only if the lab was replaced since the last call.
     [ "$folder/env" -nt "$folder/state/lab/lab.json" ] || "$muster" lab env >"$folder/env" || rm -f "$folder/env"
     eval "$(cat "$folder/env")"

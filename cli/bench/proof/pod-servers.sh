@@ -17,8 +17,8 @@ pods() {
 pods_unwell() {
     primaries=0
     for each in $(pods); do
-        said=$(in_pod "$each" sh /muster/server.sh well "$each" 2>&1) || echo "$each: $said"
-        case $said in *'the only primary'*) primaries=$((primaries + 1)) ;; *'a standby that streams'*) ;; *) echo "$each: $said" ;; esac
+        response=$(in_pod "$each" sh /muster/server.sh well "$each" 2>&1) || echo "$each: $response"
+        case $response in *'the only primary'*) primaries=$((primaries + 1)) ;; *'a standby that streams'*) ;; *) echo "$each: $response" ;; esac
         held=$(in_pod "$each" sh -c '[ ! -e /run/muster/held ] || echo "a drill holds it"') || held='does not answer'
         [ -z "$held" ] || echo "$each: $held"
     done

@@ -49,13 +49,13 @@ rewind_to() {
     fi
     [ -n "${2:-}" ] || begin_rewind
     # shellcheck disable=SC2086 # a word or none
-    if ! said=$(as_server "$postgres_folder/pg_rewind" ${2:-} --target-pgdata="$data" --config-file="$config" \
+    if ! response=$(as_server "$postgres_folder/pg_rewind" ${2:-} --target-pgdata="$data" --config-file="$config" \
         --source-server="host=$(address_of "$1") port=5432 user=muster dbname=$(database_of "$1")" 2>&1); then
-        printf '%s\n' "$said" | grep -v '^$' | tail -n 1 | sed 's/^pg_rewind: //'
+        printf '%s\n' "$response" | grep -v '^$' | tail -n 1 | sed 's/^pg_rewind: //'
         exit 9
     fi
     [ -n "${2:-}" ] || end_rewind
-    printf '%s\n' "$said" | grep -v '^$' | tail -n 3 | sed 's/^pg_rewind: //'
+    printf '%s\n' "$response" | grep -v '^$' | tail -n 3 | sed 's/^pg_rewind: //'
 }
 
 copy_of() {

@@ -195,9 +195,9 @@ rewind() {
     keep
     ask "$rival" 30 CHECKPOINT
     begin_rewind
-    if said=$(as_server "$postgres_folder/pg_rewind" --target-pgdata="$data" --config-file="$config" \
+    if response=$(as_server "$postgres_folder/pg_rewind" --target-pgdata="$data" --config-file="$config" \
         --source-server="host=$(address_of "$rival") port=5432 user=muster dbname=$(database_of "$rival")" 2>&1); then
-        echo "$name: $(printf '%s\n' "$said" | sed -n 's/^pg_rewind: \(servers diverged.*\|no rewind required\)/\1/p')"
+        echo "$name: $(printf '%s\n' "$response" | sed -n 's/^pg_rewind: \(servers diverged.*\|no rewind required\)/\1/p')"
         # Rewound data is consistent only at the end of the WAL that its source had written, and an idle source has not flushed that yet.
         ask "$rival" 30 CHECKPOINT
         end_rewind
@@ -210,7 +210,7 @@ rewind() {
 
 # Prints why a program failed. The last line of its output may be about cleaning up.
 reason() {
-    printf '%s\n' "$said" | grep -m 1 'error: ' || printf '%s\n' "$said" | tail -n 1
+    printf '%s\n' "$response" | grep -m 1 'error: ' || printf '%s\n' "$response" | tail -n 1
 }
 
 # Runs pg_basebackup into a temporary directory, so that an incomplete copy is never used as data.
@@ -218,7 +218,7 @@ copy_from() {
     require_rival
     slot_at "$rival"
     rm -rf "$data.new"
-    if ! said=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$data.new" --wal-method=stream --checkpoint=fast --slot="$(slot_of "$name")" \
+    if ! response=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$data.new" --wal-method=stream --checkpoint=fast --slot="$(slot_of "$name")" \
         --dbname="host=$(address_of "$rival") port=5432 user=repl" 2>&1); then
         echo "$name: pg_basebackup from $rival failed: $(reason)" >&2
         exit 1
@@ -262,7 +262,7 @@ rejoin_standby() {
         return 0
     fi
     slot_at "$rival"
-    said=$(wc -c <"$log")
+    response=$(wc -c <"$log")
     if ! grep -q "host=$(address_of "$rival") " "$home/upstream.conf"; then
         upstream "$rival"
         kill -HUP "$(postmaster)"
@@ -270,7 +270,7 @@ rejoin_standby() {
     give_up=$(($(date +%s) + 20))
     until streams "$rival_timeline"; do
         # PostgreSQL logs this if the standby has WAL that the primary never had.
-        ! tail -c "+$said" "$log" | grep -q 'forked off current database system timeline' || break
+        ! tail -c "+$response" "$log" | grep -q 'forked off current database system timeline' || break
         [ "$(date +%s)" -le "$give_up" ] || break
         sleep 0.05
     done

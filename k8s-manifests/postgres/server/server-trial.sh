@@ -34,7 +34,7 @@ trial_begin() {
     fi
     mkdir -m 700 "$copy"
     chown --reference="$data" "$copy"
-    if ! said=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast \
+    if ! response=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast \
         --dbname="host=$address port=5432 user=repl" 2>&1); then
         echo "$name: no copy of its data can be made: $(reason)" >&2
         end_copy
@@ -60,12 +60,12 @@ trial_add() {
 trial_run() {
     copy=$home/trial
     database=$1
-    said=0
-    as_server gzip -dc "$copy/$trial_files/$2" | copy_psql -X -v VERBOSITY=terse -f - >"$passing/trial.out" 2>"$passing/trial.err" || said=$?
+    response=0
+    as_server gzip -dc "$copy/$trial_files/$2" | copy_psql -X -v VERBOSITY=terse -f - >"$passing/trial.out" 2>"$passing/trial.err" || response=$?
     tail -n 200 "$passing/trial.out"
     head -n 2000 "$passing/trial.err" >&2
     rm -f "$passing/trial.out" "$passing/trial.err"
-    exit "$said"
+    exit "$response"
 }
 
 trial_end() {

@@ -23,7 +23,7 @@ for source in "$tree/pom.xml" "$tree/drills/lab/pom.xml" "$tree/.mvn/jvm.config"
     "$tree/cli/src/main/java/muster/cli/package-info.java" ${script:+"$script"}; do
     touch "$source"
     stale_run
-    check "a newer ${source#"$tree"/} is built, once, with one quiet line" all 'ended 0' one_line 'said building' 'builds 1'
+    check "a newer ${source#"$tree"/} is built, once, with one quiet line" all 'ended 0' one_line 'on_stderr building' 'builds 1'
     stale_run
     check "and then it is current" all 'ended 0' silent 'builds 0'
 done
@@ -47,8 +47,8 @@ check "two launches at once build once" builds 1
 
 touch "$tree/pom.xml"
 MAVEN_ACT='echo "[ERROR] the reason"; exit 1' stale_run
-check "a build that fails says why and where the log is, exit 3" all 'ended 3' java_not_started 'said "the reason"' \
-    'said "$tree/cli/target/build.log"' 'grep -q "the reason" "$tree/cli/target/build.log"'
+check "a build that fails says why and where the log is, exit 3" all 'ended 3' java_not_started 'on_stderr "the reason"' \
+    'on_stderr "$tree/cli/target/build.log"' 'grep -q "the reason" "$tree/cli/target/build.log"'
 stale_run
 check "and the next launch builds again" all 'ended 0' 'builds 1'
 
@@ -57,7 +57,7 @@ if ! [ -e /usr/sbin/etcd ] && ! [ -e /sbin/etcd ]; then
     rm -f "$scratch/bin/mvn"
     touch "$tree/pom.xml"
     run env PATH="$scratch/bin" "$tree/muster" --no-install run etcd-leader-kill
-    check "what the build lacks and what the drill lacks is said at once" all 'ended 3' one_line 'said "etcd-server maven"'
+    check "what the build lacks and what the drill lacks is said at once" all 'ended 3' one_line 'on_stderr "etcd-server maven"'
     stale_run
 fi
 
@@ -67,6 +67,6 @@ if [ "$(id -u)" != 0 ]; then
     check "a build that is not ours to write is run when it is current" all 'ended 0' silent 'builds 0'
     touch "$tree/pom.xml"
     stale_run
-    check "and refused in one line when it is not, exit 3" all 'ended 3' one_line 'said "may not write"' 'builds 0'
+    check "and refused in one line when it is not, exit 3" all 'ended 3' one_line 'on_stderr "may not write"' 'builds 0'
     chmod -R u+w "$tree/cli/target"
 fi

@@ -29,7 +29,7 @@ run() {
 
 ended() { [ "$code" = "$1" ]; }
 printed() { grep -q -e "$1" "$scratch/out"; }
-said() { grep -q -e "$1" "$scratch/err"; }
+on_stderr() { grep -q -e "$1" "$scratch/err"; }
 silent() { ! [ -s "$scratch/err" ]; }
 one_line() { [ "$(wc -l <"$scratch/err")" = 1 ]; }
 java_saw() { grep -q -x -F -e "$1" "$scratch/java"; }

@@ -59,17 +59,17 @@ ln -s . "$scratch/é '\$x"
 muster plan "$scratch/é '\$x/own.yaml"
 check "arguments arrive unchanged inside the lab" ended 0
 muster run etcd-disk-full --confirm lab
-check "a disk that is not a member's own is never filled" all 'ended 3' 'said "no file system of its own"' \
-    'said "lab up --etcd 3 --timers stock --disk-limit 512M"'
+check "a disk that is not a member's own is never filled" all 'ended 3' 'on_stderr "no file system of its own"' \
+    'on_stderr "lab up --etcd 3 --timers stock --disk-limit 512M"'
 
 # Presses Ctrl-C in a separate terminal while a member is down.
-bitten() { grep -q '"is":"fault-bit"' "$MUSTER_STATE_HOME"/runs/etcd-follower-kill/*/journal.jsonl 2>/dev/null; }
+injected() { grep -q '"is":"fault-bit"' "$MUSTER_STATE_HOME"/runs/etcd-follower-kill/*/journal.jsonl 2>/dev/null; }
 cat >"$scratch/in-terminal" <<END
 '$muster' run etcd-follower-kill
 echo "ended=\$?" >'$scratch/ended'
 END
 (
-    within 30 bitten
+    within 30 injected
     printf '\003'
     within 40 test -s "$scratch/ended"
 ) | script -qec "trap : INT; . '$scratch/in-terminal'" /dev/null >"$scratch/out" 2>&1
@@ -85,9 +85,9 @@ in_m2 'add table inet byhand; add chain inet byhand in { type filter hook input 
     add rule inet byhand in tcp dport 2380 drop; add rule inet byhand in tcp sport 2380 drop'
 check "a member that follows no leader adds nothing to the quorum" within 20 summary 'degraded, tolerates 0 more'
 muster plan etcd-leader-kill
-check "no drill is planned on such a lab" all 'ended 3' 'said "m2 does not follow the leader"' 'said "muster status"'
+check "no drill is planned on such a lab" all 'ended 3' 'on_stderr "m2 does not follow the leader"' 'on_stderr "muster status"'
 muster run etcd-leader-kill
-check "no drill is run on such a lab" all 'ended 3' 'said "m2 does not follow the leader"'
+check "no drill is run on such a lab" all 'ended 3' 'on_stderr "m2 does not follow the leader"'
 in_m2 'delete table inet byhand'
 within 20 summary 'healthy, tolerates 1 more'
 
@@ -103,7 +103,7 @@ check "observe infers a fault that it did not make" all 'ended 0' 'printed "faul
 muster status
 check "status tells a member that died" all 'ended 1' 'printed "degraded, tolerates 0 more"' 'printed "lab up"'
 muster run etcd-leader-kill
-check "a drill on a degraded lab is refused" all 'ended 3' 'said "m1 does not answer"'
+check "a drill on a degraded lab is refused" all 'ended 3' 'on_stderr "m1 does not answer"'
 muster lab down
 check "the lab goes down, and no process of it is left" all 'ended 0' no_lab
 
@@ -112,7 +112,7 @@ for store in etcd postgres; do
     check "the throughput of $store is measured" all 'ended 0' 'printed "Throughput: at least [1-9].* writes per second"' no_lab
 done
 muster observe --throughput --site home
-check "no site is overloaded" all 'ended 64' 'said "cannot be"'
+check "no site is overloaded" all 'ended 64' 'on_stderr "cannot be"'
 
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -24,7 +24,7 @@ nothing_usable() {
 }
 
 without_jdk "$tree/muster" drills
-check "without a terminal, nothing is downloaded unless --install allows it" all 'ended 3' 'said "--install"' '! [ -s "$mirror/requests" ]'
+check "without a terminal, nothing is downloaded unless --install allows it" all 'ended 3' 'on_stderr "--install"' '! [ -s "$mirror/requests" ]'
 without_jdk "$tree/muster" --no-install drills
 check "--no-install forbids it" all 'ended 3' '! [ -s "$mirror/requests" ]'
 
@@ -36,14 +36,14 @@ for client in curl wget; do
     fi
     : >"$mirror/cut"
     without_jdk "$tree/muster" --install drills
-    check "$client: a download that is cut leaves nothing" all 'ended 3' 'said "could not download"' 'said next:' nothing_usable
+    check "$client: a download that is cut leaves nothing" all 'ended 3' 'on_stderr "could not download"' 'on_stderr next:' nothing_usable
     rm "$mirror/cut"
     printf '%064d\n' 0 >"$mirror/sum"
     without_jdk "$tree/muster" --install drills
-    check "$client: a JDK with a wrong checksum is not unpacked" all 'ended 3' 'said "wrong checksum"' 'said next:' '! said unpacking' nothing_usable
+    check "$client: a JDK with a wrong checksum is not unpacked" all 'ended 3' 'on_stderr "wrong checksum"' 'on_stderr next:' '! on_stderr unpacking' nothing_usable
     rm "$mirror/sum"
     without_jdk env MUSTER_JDK_MIRROR=http://127.0.0.1:1 "$tree/muster" --install drills
-    check "$client: without a network, it says so" all 'ended 3' 'said "could not download a JDK 25 from http://127.0.0.1:1$"' 'said next:' nothing_usable
+    check "$client: without a network, it says so" all 'ended 3' 'on_stderr "could not download a JDK 25 from http://127.0.0.1:1$"' 'on_stderr next:' nothing_usable
     without_jdk "$tree/muster" --install drills
     check "$client: a JDK is downloaded and used" all 'ended 0' 'java_saw "home=$cache/jdk-25.0.9+1"' 'same "$(ls "$cache" | wc -l)" 2'
     without_jdk "$tree/muster" drills
@@ -71,5 +71,5 @@ rm -rf "$cache"
 
 rm -f "$scratch/tools/curl" "$scratch/tools/wget" "$scratch/tools/apt-get"
 without_jdk "$tree/muster" --install drills
-check "with neither curl nor wget it says which package to install" all 'ended 3' one_line 'said "ca-certificates curl"'
+check "with neither curl nor wget it says which package to install" all 'ended 3' one_line 'on_stderr "ca-certificates curl"'
 kill "$server"

@@ -44,7 +44,7 @@ drill() {
 muster lab up --postgres 2 --disk-limit 512M
 check "the lab comes up, and says how tools of this machine reach it" all 'ended 0' 'printed "muster lab env"'
 muster lab up --postgres 2 --disk-limit 512M
-check "the lab comes up once" all 'ended 0' 'said "already up"'
+check "the lab comes up once" all 'ended 0' 'on_stderr "already up"'
 muster status
 check "status tells a healthy lab" all 'ended 0' 'printed "healthy, tolerates 1 more"' 'printed "3 of 3 voters say so"'
 if [ "$(id -u)" != 0 ]; then
@@ -61,7 +61,7 @@ done
 if [ "$(id -u)" != 0 ]; then
     muster exam --unattended -o json
     check "the reference solution passes every task of the exam" all 'ended 0' 'same "$(grep -c "\"passed\" : true" "$scratch/out")" 4' \
-        'said "psql -c .SELECT pg_promote"'
+        'on_stderr "psql -c .SELECT pg_promote"'
     muster exam check
     check "an exam is graded again with the same result" all 'ended 0' 'printed "4 of 4 tasks passed"'
     sed -i 's/"passed" : true/"passed" : false/' "$MUSTER_STATE_HOME"/exams/*.json

@@ -55,7 +55,7 @@ waits_for() {
     hold "$lock"
     "$@" >"$scratch/out" 2>"$scratch/err" &
     waiting=$!
-    within 60 said "waiting for perl (process $holder), which holds $lock$"
+    within 60 on_stderr "waiting for perl (process $holder), which holds $lock$"
     told=$?
     kill "$holder"
     wait "$waiting" && [ "$told" = 0 ] && [ "$(grep -c waiting "$scratch/err")" = 1 ]

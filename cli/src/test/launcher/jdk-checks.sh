@@ -44,7 +44,7 @@ if [ "$(id -u)" = 0 ]; then hide='unshare --mount'; else hide='unshare --user --
 # shellcheck disable=SC2086 # the words are to be split
 if $hide sh "$scratch/no-jdk.sh" true 2>/dev/null; then
     run $hide sh "$scratch/no-jdk.sh" env -u JAVA_HOME HOME="$scratch" PATH=/usr/bin:/bin "$tree/muster" drills
-    check "no JDK: the next command is said, exit 3" all 'ended 3' 'said JAVA_HOME' 'said "next: $tree/muster --install --version"'
+    check "no JDK: the next command is said, exit 3" all 'ended 3' 'on_stderr JAVA_HOME' 'on_stderr "next: $tree/muster --install --version"'
     run $hide sh "$scratch/no-jdk.sh" env -u JAVA_HOME HOME="$scratch/sdk home" PATH=/usr/bin:/bin "$tree/muster" drills
     check "a JDK in the user's own folder is found" all 'ended 0' 'java_saw "home=$scratch/sdk home/.sdkman/candidates/java/25-tem"'
     . "$here/download-checks.sh"

@@ -9,13 +9,13 @@ rm -f "$scratch/bin/etcd"
 without_etcd() { run env JAVA_HOME="$real_jdk" PATH="$scratch/bin" "$tree/muster" "$@"; }
 if ! [ -e /usr/sbin/etcd ] && ! [ -e /sbin/etcd ]; then
     without_etcd --no-install run etcd-leader-kill
-    check "--no-install: what is missing is named, exit 3" all 'ended 3' 'said "etcd-server, and --no-install"'
+    check "--no-install: what is missing is named, exit 3" all 'ended 3' 'on_stderr "etcd-server, and --no-install"'
     without_etcd run etcd-leader-kill
-    check "an ordinary user gets the line to type, exit 3" all 'ended 3' 'said "sudo apt-get install etcd-server$"'
+    check "an ordinary user gets the line to type, exit 3" all 'ended 3' 'on_stderr "sudo apt-get install etcd-server$"'
     without_etcd run etcd-leader-kil
-    check "a misspelt drill is reported before any package" all 'ended 64' '! said apt-get'
+    check "a misspelt drill is reported before any package" all 'ended 64' '! on_stderr apt-get'
     without_etcd observe --store postgres --for 1s
-    check "a lab of PostgreSQL does not need etcd" all '[ "$code" -le 2 ]' '! said apt-get'
+    check "a lab of PostgreSQL does not need etcd" all '[ "$code" -le 2 ]' '! on_stderr apt-get'
 else
     untestable "a machine without etcd" "its etcd is where the launcher always looks"
 fi

@@ -59,7 +59,7 @@ run "$muster" run "$scratch/cut-short.yaml"
 check "a heal that did nothing is found by the clean check, and ends with 4" all 'ended 4' \
     'grep -q "^NOT RECOVERED" "$scratch/out"' 'grep -q "etcd.sh. start m" "$scratch/out"'
 run "$muster" run "$scratch/cut-short.yaml"
-check "nothing is broken on top of it" all 'ended 4' 'said "muster heal"'
+check "nothing is broken on top of it" all 'ended 4' 'on_stderr "muster heal"'
 run "$muster" heal
 check "a heal that does nothing again is not believed" ended 4
 rm "$lab/broken"

@@ -126,7 +126,7 @@ muster plan etcd-leader-kill --site prod --debug
 muster run etcd-leader-kill --site prod --debug
 sed -i 's/^contexts/ &/; s/token: /&"\\n/; s/}}]$/"&/' "$HOME/kubeconfig"
 muster status --site prod --debug
-check "a damaged kubeconfig is refused with its line" all 'ended 3' 'said "kubeconfig:[0-9]"'
+check "a damaged kubeconfig is refused with its line" all 'ended 3' 'on_stderr "kubeconfig:[0-9]"'
 
 kill "$watcher"
 arguments=$(grep -v -F "$shown" "$scratch/arguments")

@@ -220,9 +220,9 @@ class BadInputTest {
     @Test
     void labCommands_withoutALabSuggestStartingOne() throws Exception {
         for (List<String> arguments : List.of(List.of("lab", "logs", "m9"), List.of("lab", "shell", "m9"))) {
-            Typed said = muster(arguments);
-            assertThat(said.exit()).isEqualTo(3);
-            assertThat(oneLine(said.err())).startsWith("muster: ").contains("no lab is up", "next: muster lab up");
+            Typed output = muster(arguments);
+            assertThat(output.exit()).isEqualTo(3);
+            assertThat(oneLine(output.err())).startsWith("muster: ").contains("no lab is up", "next: muster lab up");
         }
     }
 
@@ -273,11 +273,11 @@ class BadInputTest {
     void timeline_saysThatServerLogsAreMissing() throws Exception {
         recorded();
 
-        Typed said = muster(List.of("timeline", "observe"));
+        Typed output = muster(List.of("timeline", "observe"));
 
-        assertThat(said.exit()).isZero();
-        assertThat(said.out()).contains("step 1 (steady): 1 s", "missing: no server log was kept with this run");
-        assertThat(said.out().lines()).allMatch(line -> line.length() <= 80);
+        assertThat(output.exit()).isZero();
+        assertThat(output.out()).contains("step 1 (steady): 1 s", "missing: no server log was kept with this run");
+        assertThat(output.out().lines()).allMatch(line -> line.length() <= 80);
         assertThat(muster(List.of("timeline", "observe", "-o", "json")).out()).startsWith("{");
     }
 
@@ -287,10 +287,10 @@ class BadInputTest {
         byte[] whole = Files.readAllBytes(run.journal());
         Files.write(run.journal(), java.util.Arrays.copyOf(whole, whole.length - 5));
 
-        Typed said = muster(List.of("report", "observe"));
+        Typed output = muster(List.of("report", "observe"));
 
-        assertThat(said.exit()).isEqualTo(3);
-        assertThat(oneLine(said.out() + said.err())).contains("journal.jsonl: a torn last line was dropped");
+        assertThat(output.exit()).isEqualTo(3);
+        assertThat(oneLine(output.out() + output.err())).contains("journal.jsonl: a torn last line was dropped");
         Typed json = muster(List.of("report", "observe", "-o", "json"));
         assertThat(json.exit()).isEqualTo(3);
         assertThat(json.out()).contains("journal.jsonl: a torn last line was dropped", "the run was cut off");
@@ -311,9 +311,9 @@ class BadInputTest {
     @Test
     void unwritableStateFolder_isNamedInTheError() throws Exception {
         Path file = Files.writeString(folder.resolve("a file"), "no folder can be made below this");
-        Typed said = muster(file.resolve("state"), List.of("lab", "up"));
-        assertThat(said.exit()).isEqualTo(3);
-        assertThat(oneLine(said.err()))
+        Typed output = muster(file.resolve("state"), List.of("lab", "up"));
+        assertThat(output.exit()).isEqualTo(3);
+        assertThat(oneLine(output.err()))
                 .startsWith("muster: ")
                 .contains(file.toString(), "next: ")
                 .doesNotContain("defect");
@@ -344,7 +344,7 @@ class BadInputTest {
         RunFacts facts = new RunFacts(
                 "observe/2026-11-21T02-03-04Z",
                 "observe",
-                "Watching, breaking nothing",
+                "Observation without a fault",
                 "lab",
                 "etcd",
                 "3.5.16",
@@ -388,9 +388,9 @@ class BadInputTest {
             })
     void k3sDrill_isRefusedWithoutACluster(String drill) throws Exception {
         for (String command : List.of("run", "plan")) {
-            Typed said = muster(List.of(command, drill));
-            assertThat(said.exit()).isEqualTo(3);
-            assertThat(said.err())
+            Typed output = muster(List.of(command, drill));
+            assertThat(output.exit()).isEqualTo(3);
+            assertThat(output.err())
                     .contains(drill + " needs a K3s cluster")
                     .contains("muster %s %s --site NAME".formatted(command, drill));
         }
@@ -400,9 +400,9 @@ class BadInputTest {
     void stateFolderThatOtherUsersNeed_isRefused() throws Exception {
         Path shared = Files.createDirectory(folder.resolve("shared"));
         Files.setAttribute(shared, "unix:mode", 01777);
-        Typed said = muster(shared, List.of("status"));
-        assertThat(said.exit()).isEqualTo(3);
-        assertThat(said.err())
+        Typed output = muster(shared, List.of("status"));
+        assertThat(output.exit()).isEqualTo(3);
+        assertThat(output.err())
                 .contains("and seem to need it", "MUSTER_STATE_HOME")
                 .doesNotContain("\tat ", "Exception");
     }

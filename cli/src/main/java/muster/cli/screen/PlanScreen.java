@@ -52,7 +52,7 @@ public final class PlanScreen {
         String predicted = plan.prediction().describe();
         String sentence = Character.toUpperCase(predicted.charAt(0)) + predicted.substring(1) + ".";
         if (plan.faults().isEmpty()) {
-            return "Nothing is broken; what happens meanwhile is recorded.";
+            return "No fault is injected. Muster only measures.";
         }
         String targetText =
                 plan.faults().stream().map(Plan.PlannedFault::member).collect(Collectors.joining(", "));

@@ -97,14 +97,14 @@ class UncaughtErrorsTest {
     @Test
     void errorDuringADrill_stopsTheDrillWithoutInterruptingIt() throws Exception {
         UncaughtErrors errors = UncaughtErrors.watch(failures());
-        CompletableFuture<String> told = new CompletableFuture<>();
+        CompletableFuture<String> reported = new CompletableFuture<>();
 
-        try (var _ = UncaughtErrors.stoppedBy(told::complete)) {
+        try (var _ = UncaughtErrors.stoppedBy(reported::complete)) {
             failsIn(Thread.ofVirtual());
         }
 
         assertThat(Thread.interrupted()).as("recovery must not be cut short").isFalse();
-        assertThat(told.get()).startsWith("out of memory: Java heap space");
+        assertThat(reported.get()).startsWith("out of memory: Java heap space");
         assertThat(errors.exit(Exit.COULD_NOT_START)).isEqualTo(Exit.DEFECT);
     }
 }

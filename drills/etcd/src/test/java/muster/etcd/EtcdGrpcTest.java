@@ -89,12 +89,12 @@ final class EtcdGrpcTest extends StoreContract {
     void status_needsNoJsonGateway() throws InterruptedException {
         Member member = members().getFirst();
         assertThat(store.inspect(member, 0, DEADLINE).response())
-                .isInstanceOfSatisfying(StatusSample.RaftSample.class, standing -> {
-                    assertThat(standing.role()).isEqualTo(StatusSample.Role.LEADER);
-                    assertThat(standing.leader()).isEqualTo(member.name());
-                    assertThat(standing.term()).isPositive();
-                    assertThat(standing.databaseBytes()).isPositive();
-                    assertThat(standing.alarms()).isEmpty();
+                .isInstanceOfSatisfying(StatusSample.RaftSample.class, sample -> {
+                    assertThat(sample.role()).isEqualTo(StatusSample.Role.LEADER);
+                    assertThat(sample.leader()).isEqualTo(member.name());
+                    assertThat(sample.term()).isPositive();
+                    assertThat(sample.databaseBytes()).isPositive();
+                    assertThat(sample.alarms()).isEmpty();
                 });
     }
 

@@ -33,7 +33,7 @@ public final class ManifestFiles {
     /** @param server a shell on a server */
     public ManifestFiles(Shell server) throws IOException, InterruptedException {
         this.server = server;
-        home = said("mktemp -d /tmp/muster-manifests.XXXXXX").strip();
+        home = outputOf("mktemp -d /tmp/muster-manifests.XXXXXX").strip();
         copy = home + "/k8s-manifests";
         List<String> carried = new ArrayList<>(files(""));
         carried.add(PRACTICE + "/kustomization.yaml");
@@ -41,7 +41,7 @@ public final class ManifestFiles {
             // Clusters without a registry have the images by tag, not by digest.
             String tagged = Files.readString(FOLDER.resolve(file)).replaceAll("@sha256:[0-9a-f]{64}", "");
             String text = Base64.getEncoder().encodeToString(tagged.getBytes(StandardCharsets.UTF_8));
-            said("mkdir -p %1$s/$(dirname %2$s) && echo %3$s | base64 -d >%1$s/%2$s".formatted(copy, file, text));
+            outputOf("mkdir -p %1$s/$(dirname %2$s) && echo %3$s | base64 -d >%1$s/%2$s".formatted(copy, file, text));
         }
     }
 
@@ -49,27 +49,27 @@ public final class ManifestFiles {
     public void applyAll() throws InterruptedException {
         // PostgreSQL's data is deleted with its pods, so a change recreates all of them: in a rolling update each pod
         // would wait for the other's data.
-        said("k3s kubectl diff -k %s/%s >/dev/null 2>&1 || ".formatted(copy, PRACTICE)
+        outputOf("k3s kubectl diff -k %s/%s >/dev/null 2>&1 || ".formatted(copy, PRACTICE)
                 + "k3s kubectl delete statefulset postgres -n muster-postgres --cascade=foreground --ignore-not-found");
         for (String base : BASES) {
             apply("-k", base.equals("postgres") ? PRACTICE : base, "");
         }
-        said("k3s kubectl rollout status daemonset/muster-node-agent -n muster-agent --timeout=60s");
-        said("k3s kubectl rollout status statefulset/postgres -n muster-postgres --timeout=80s");
+        outputOf("k3s kubectl rollout status daemonset/muster-node-agent -n muster-agent --timeout=60s");
+        outputOf("k3s kubectl rollout status statefulset/postgres -n muster-postgres --timeout=80s");
     }
 
     /** Applies PostgreSQL in its own namespace, each server on a 220 MiB volume with its own file system, and waits until it is ready. */
     public void applyOnSmallVolumes(String namespace) throws InterruptedException {
-        said("""
+        outputOf("""
                 k3s kubectl kustomize %1$s/%2$s | sed -e 's/muster-postgres/%3$s/g' \
                     -e '/^      - emptyDir: {}$/ { N; s/{}\\n        name: data$/{medium: Memory, sizeLimit: 220Mi}\\n        name: data/ }' |
                     k3s kubectl apply -f -%4$s""".formatted(copy, PRACTICE, namespace, STRICT));
-        said("k3s kubectl rollout status statefulset/postgres -n %s --timeout=80s".formatted(namespace));
+        outputOf("k3s kubectl rollout status statefulset/postgres -n %s --timeout=80s".formatted(namespace));
     }
 
     /** Deletes the copied files; the applied objects stay. */
     public void forget() throws InterruptedException {
-        said("rm -rf " + home);
+        outputOf("rm -rf " + home);
     }
 
     /** Returns the files whose names have this ending. */
@@ -87,28 +87,28 @@ public final class ManifestFiles {
     }
 
     String kustomize(String base) throws InterruptedException {
-        return said("k3s kubectl kustomize %s/%s".formatted(copy, base));
+        return outputOf("k3s kubectl kustomize %s/%s".formatted(copy, base));
     }
 
     String apply(String kind, String what, String more) throws InterruptedException {
-        return said("k3s kubectl apply %s %s/%s %s".formatted(kind, copy, what, more) + STRICT);
+        return outputOf("k3s kubectl apply %s %s/%s %s".formatted(kind, copy, what, more) + STRICT);
     }
 
     /** Returns what another apply would change. The output of kubectl apply does not show it: some kinds are always "configured". */
     String differences(String base) throws InterruptedException {
-        return said("k3s kubectl diff -k %s/%s".formatted(copy, base));
+        return outputOf("k3s kubectl diff -k %s/%s".formatted(copy, base));
     }
 
     /** Uses another name for the StatefulSet: its volume claims are immutable, even in a dry run. */
     void dryRunBesideWhatIsThere(String base) throws InterruptedException {
-        said(
+        outputOf(
                 "k3s kubectl kustomize %s/%s | sed 's/^  name: postgres$/  name: postgres-tried/' | k3s kubectl apply -f - --dry-run=server"
                                 .formatted(copy, base)
                         + STRICT);
     }
 
     /** Runs a script on the server, requires exit code 0 and no error output, and returns what it printed. */
-    public String said(String script) throws InterruptedException {
+    public String outputOf(String script) throws InterruptedException {
         Shell.Result result = server.run(TestCommand.of(script), AMPLE);
         assertThat(result.err()).as(script).isEmpty();
         assertThat(result.exit()).as("%s: %s", script, result.out()).isZero();

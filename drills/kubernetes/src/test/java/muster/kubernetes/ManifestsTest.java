@@ -107,7 +107,7 @@ final class ManifestsTest {
     @Order(4)
     void postgresServers_arePrimaryAndStreamingStandby() throws InterruptedException {
         for (String server : List.of("postgres-0", "postgres-1")) {
-            assertThat(manifests.said("k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh well %1$s"
+            assertThat(manifests.outputOf("k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh well %1$s"
                             .formatted(server)))
                     .containsPattern("the only primary|a standby that streams");
         }
@@ -140,7 +140,7 @@ final class ManifestsTest {
         Permission order = Permission.SWITCHOVER.getFirst();
         Permission here = may(order.verb(), order.group(), order.resource(), "muster");
         manifests.apply("-k", "cnpg-switchover", "");
-        manifests.said(
+        manifests.outputOf(
                 "k3s kubectl create rolebinding muster-cnpg-switchover -n muster --clusterrole muster-cnpg-switchover"
                         + " --serviceaccount muster:muster-drill");
         try {
@@ -151,8 +151,8 @@ final class ManifestsTest {
             assertThat(refused("muster-drill", more)).containsExactlyElementsOf(more);
             assertThat(refused("muster-look", List.of(here))).containsExactly(here);
         } finally {
-            manifests.said("k3s kubectl delete rolebinding/muster-cnpg-switchover -n muster");
-            manifests.said("k3s kubectl delete clusterrole/muster-cnpg-switchover");
+            manifests.outputOf("k3s kubectl delete rolebinding/muster-cnpg-switchover -n muster");
+            manifests.outputOf("k3s kubectl delete clusterrole/muster-cnpg-switchover");
         }
     }
 
@@ -167,7 +167,7 @@ final class ManifestsTest {
                     && List.of("pods", "configmaps").contains(each.resource()));
             assertThat(refused("muster-look", more)).containsExactlyElementsOf(more);
         } finally {
-            manifests.said("k3s kubectl delete clusterrolebinding/muster-look-pods clusterrole/muster-look-pods");
+            manifests.outputOf("k3s kubectl delete clusterrolebinding/muster-look-pods clusterrole/muster-look-pods");
         }
     }
 
@@ -225,7 +225,8 @@ final class ManifestsTest {
                                     account,
                                     "{{if .status.allowed}}yes{{else}}no{{end}}{{\"\\n\"}}"));
         }
-        List<String> answers = manifests.said(String.join("\n", script)).lines().toList();
+        List<String> answers =
+                manifests.outputOf(String.join("\n", script)).lines().toList();
         assertThat(answers).hasSameSizeAs(asked);
         List<Permission> refused = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {

@@ -87,9 +87,9 @@ public final class RecordingApi implements AutoCloseable {
                     exchange.getResponseHeaders().set(header, Objects.requireNonNull(answer.header(header)));
                 }
             }
-            byte[] told = answer.body();
-            exchange.sendResponseHeaders(answer.code(), told.length == 0 ? -1 : told.length);
-            exchange.getResponseBody().write(told);
+            byte[] reported = answer.body();
+            exchange.sendResponseHeaders(answer.code(), reported.length == 0 ? -1 : reported.length);
+            exchange.getResponseBody().write(reported);
         } catch (ExecutionException e) {
             exchange.sendResponseHeaders(BAD_GATEWAY, -1);
         } catch (InterruptedException e) {

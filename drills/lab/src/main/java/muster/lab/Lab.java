@@ -59,7 +59,7 @@ public final class Lab {
         try (var _ = LabLock.take(folder, progress)) {
             Optional<Lab> running = find(path);
             if (running.isEmpty()) {
-                return new Started(new LabStarter(folder, spec, progress).raise(ephemeral), false);
+                return new Started(new LabStarter(folder, spec, progress).startLab(ephemeral), false);
             }
             Lab lab = running.get();
             if (!lab.facts.spec().serves(spec)) {

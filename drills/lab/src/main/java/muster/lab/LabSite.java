@@ -165,10 +165,10 @@ public final class LabSite implements Site {
         // The timer is detached, so that it ends only with the lab's init process.
         return new GuardConfig(
                 ShellCommand.of("sh", script, guard), ShellCommand.script("""
-                script=$1 guard=$2 verb=$3 harm=$4
+                script=$1 guard=$2 verb=$3 fault=$4
                 case $verb in
-                    set) setsid sh "$script" "$guard" watch "$harm" </dev/null >/dev/null 2>&1 & ;;
-                    shows) [ -e "$guard/harms/$harm/watch" ] && ! flock -n "$guard/harms/$harm/watch" true ;;
+                    set) setsid sh "$script" "$guard" watch "$fault" </dev/null >/dev/null 2>&1 & ;;
+                    shows) [ -e "$guard/harms/$fault/watch" ] && ! flock -n "$guard/harms/$fault/watch" true ;;
                     ring | clear) ;;
                 esac
                 """, script, guard), RETURNS_WITHIN);

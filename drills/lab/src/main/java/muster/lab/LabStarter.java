@@ -59,10 +59,10 @@ final class LabStarter {
     }
 
     /** Starts the lab. If another process takes a port that was free, as another lab can, it starts again with other ports. */
-    Lab raise(boolean ephemeral) throws InterruptedException {
+    Lab startLab(boolean ephemeral) throws InterruptedException {
         for (int left = PORT_ROUNDS; ; left--) {
             try {
-                return raiseOnce(ephemeral);
+                return startOnce(ephemeral);
             } catch (UserException e) {
                 if (left == 1 || !e.code().equals(PORT_TAKEN)) {
                     throw e;
@@ -71,7 +71,7 @@ final class LabStarter {
         }
     }
 
-    private Lab raiseOnce(boolean ephemeral) throws InterruptedException {
+    private Lab startOnce(boolean ephemeral) throws InterruptedException {
         Requirements.check(spec);
         ServerVersions versions = ServerVersions.of(spec);
         Map<String, Integer> ports = relayPorts.apply(spec.servers());

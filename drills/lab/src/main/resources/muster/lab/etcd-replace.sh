@@ -48,7 +48,7 @@ list() {
 }
 
 # Sets entry to the cluster's record of the member at this address, and entry_id to its id; both are empty if there is none.
-look() {
+read_member() {
     all=$(list) || return 1
     entry=$(printf '%s\n' "$all" | grep -F "\"http://$address:2380\"" || :)
     entry_id=$(printf '%s\n' "$entry" | sed -n 's/.*"ID":"\([0-9]*\)".*/\1/p')
@@ -125,7 +125,7 @@ require_lost() {
 }
 
 remove() {
-    until look && [ "$entry_id" != "$(lost_id)" ]; do
+    until read_member && [ "$entry_id" != "$(lost_id)" ]; do
         kill_member
         demand cluster/member/remove "{\"ID\":\"$(lost_id)\"}" || again "it cannot be removed"
     done
@@ -133,7 +133,7 @@ remove() {
 }
 
 add() {
-    until look && [ -n "$entry" ]; do
+    until read_member && [ -n "$entry" ]; do
         demand cluster/member/add "{\"peerURLs\":[\"http://$address:2380\"],\"isLearner\":true}" ||
             again "it cannot be added"
     done
@@ -154,14 +154,14 @@ renew() {
 }
 
 begin() {
-    until look && [ -n "$entry" ]; do again "the cluster does not know it"; done
+    until read_member && [ -n "$entry" ]; do again "the cluster does not know it"; done
     until [ "$(own_id)" = "$entry_id" ]; do
         if ! runs; then
             case $entry in *'"name":"'*) ;; *) renew ;; esac
             answer=$(sh "$lab/etcd.sh" start "$name" 2>&1 8>&-) || again "it does not start"
         else
             again "it does not answer as $(hex "$entry_id")"
-            look || :
+            read_member || :
         fi
     done
     echo "$name: runs as $(hex "$entry_id"), fetching the cluster's data; $(arithmetic)"
@@ -191,7 +191,7 @@ shrink() {
 }
 
 promote() {
-    until look && [ -n "$entry" ] && ! learner; do
+    until read_member && [ -n "$entry" ] && ! learner; do
         demand cluster/member/promote "{\"ID\":\"$entry_id\"}" || again "it cannot be promoted"
     done
     shrink
@@ -213,9 +213,9 @@ uptime() {
 all_steps() {
     for step in remove add begin promote; do
         from=$(uptime)
-        said=$("$step") || exit 1
+        response=$("$step") || exit 1
         took=$(($(uptime) - from))
-        printf '%s (%s took %d.%02d s)\n' "$said" "$step" $((took / 100)) $((took % 100))
+        printf '%s (%s took %d.%02d s)\n' "$response" "$step" $((took / 100)) $((took % 100))
     done
 }
 
@@ -272,7 +272,7 @@ case $verb in
             echo "$name: its lost data is still there"
             exit 1
         fi
-        if ! look || [ -z "$entry" ] || learner || [ "$(own_id)" != "$entry_id" ]; then
+        if ! read_member || [ -z "$entry" ] || learner || [ "$(own_id)" != "$entry_id" ]; then
             echo "$name: does not run as a voter: ${entry:-not a member}"
             exit 1
         fi

@@ -69,10 +69,10 @@ final class LabEndTest {
     void newLab_replacesTheRemainsOfAKilledOne() throws Exception {
         InitProcess old = up(LabSpec.USUAL).facts().first();
         old.end();
-        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, false, text -> {});
-        assertThat(raised.already()).isFalse();
-        assertThat(raised.lab().facts().first()).isNotEqualTo(old);
-        assertThat(raised.lab().status().complete()).isTrue();
+        Lab.Started started = Lab.up(folder(), LabSpec.USUAL, false, text -> {});
+        assertThat(started.already()).isFalse();
+        assertThat(started.lab().facts().first()).isNotEqualTo(old);
+        assertThat(started.lab().status().complete()).isTrue();
     }
 
     @Test

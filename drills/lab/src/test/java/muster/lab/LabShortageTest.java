@@ -116,9 +116,9 @@ final class LabShortageTest {
     }
 
     /** @param inFile true if the fault is a file in the lab's folder, which cannot be deleted while the folder is read-only */
-    private record Fault(String store, int member, boolean inFile, Function<Member, ResolvedFault> lever) {
-        Fault(String store, int member, Function<Member, ResolvedFault> lever) {
-            this(store, member, false, lever);
+    private record Fault(String store, int member, boolean inFile, Function<Member, ResolvedFault> resolvedFault) {
+        Fault(String store, int member, Function<Member, ResolvedFault> resolvedFault) {
+            this(store, member, false, resolvedFault);
         }
     }
 
@@ -155,14 +155,15 @@ final class LabShortageTest {
     private static Arguments arguments(Fault fault, boolean full) {
         Site site = new LabSite(Lab.require(temp.resolve("a lab")), fault.store());
         Member member = site.members().get(fault.member());
-        return Arguments.of(fault.lever().apply(member), site, full);
+        return Arguments.of(fault.resolvedFault().apply(member), site, full);
     }
 
     @ParameterizedTest
     @MethodSource("faults")
-    void fault_isRevertedInUnwritableFolder(ResolvedFault lever, Site site, boolean full) throws InterruptedException {
-        Shell shell = site.shell(lever.member().node());
-        FaultScripts scripts = site.scripts(lever);
+    void fault_isRevertedInUnwritableFolder(ResolvedFault resolvedFault, Site site, boolean full)
+            throws InterruptedException {
+        Shell shell = site.shell(resolvedFault.member().node());
+        FaultScripts scripts = site.scripts(resolvedFault);
         await().atMost(AMPLE)
                 .until(() -> shell.run(scripts.verifyRecovered(), AMPLE).ok());
         again = () -> shell.run(scripts.recover(), AMPLE);

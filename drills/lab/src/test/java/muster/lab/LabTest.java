@@ -26,7 +26,7 @@ final class LabTest {
     @TempDir
     static Path temp;
 
-    private static final List<String> told = new ArrayList<>();
+    private static final List<String> reported = new ArrayList<>();
 
     private static Path folder() {
         return temp.resolve("a very long, state o'clock/lab");
@@ -38,13 +38,13 @@ final class LabTest {
 
     @BeforeAll
     static void up() throws InterruptedException {
-        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
-        assertThat(raised.already()).isFalse();
+        Lab.Started started = Lab.up(folder(), LabSpec.USUAL, true, reported::add);
+        assertThat(started.already()).isFalse();
     }
 
     @AfterAll
     static void down() throws InterruptedException {
-        Lab.down(folder(), told::add);
+        Lab.down(folder(), reported::add);
     }
 
     @Test
@@ -75,7 +75,7 @@ final class LabTest {
 
     @Test
     void up_reportsItsProgress() {
-        assertThat(told).contains("making 5 network namespaces");
+        assertThat(reported).contains("making 5 network namespaces");
     }
 
     @Test
@@ -93,14 +93,14 @@ final class LabTest {
     @Test
     void up_withTheSameSpecKeepsTheLab() throws InterruptedException {
         InitProcess before = lab().facts().first();
-        Lab.Started raised = Lab.up(folder(), LabSpec.USUAL, true, told::add);
-        assertThat(raised.already()).isTrue();
-        assertThat(raised.lab().facts().first()).isEqualTo(before);
+        Lab.Started started = Lab.up(folder(), LabSpec.USUAL, true, reported::add);
+        assertThat(started.already()).isTrue();
+        assertThat(started.lab().facts().first()).isEqualTo(before);
     }
 
     @Test
     void up_withAnotherSpecIsRefusedWithTheCommand() {
-        assertThatThrownBy(() -> Lab.up(folder(), new LabSpec(5, TimerProfile.K3S, 0), false, told::add))
+        assertThatThrownBy(() -> Lab.up(folder(), new LabSpec(5, TimerProfile.K3S, 0), false, reported::add))
                 .isInstanceOf(UserException.class)
                 .hasMessage("a lab with 3 etcd members, stock timers is up, not one with 5 etcd members, k3s timers")
                 .extracting(e -> ((UserException) e).remedy())
@@ -131,17 +131,17 @@ final class LabTest {
         Path other = temp.resolve("other/lab");
         AtomicInteger rounds = new AtomicInteger();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            LabStarter starter = new LabStarter(new LabFolder(other), LabSpec.PAIR, told::add, servers -> {
+            LabStarter starter = new LabStarter(new LabFolder(other), LabSpec.PAIR, reported::add, servers -> {
                 Map<String, Integer> ports = new TreeMap<>(RelayPorts.pick(servers));
                 if (rounds.getAndIncrement() == 0) {
                     ports.put("p1", taken.getLocalPort());
                 }
                 return ports;
             });
-            assertThat(starter.raise(true).status().complete()).isTrue();
+            assertThat(starter.startLab(true).status().complete()).isTrue();
             assertThat(rounds).hasValue(2);
         } finally {
-            Lab.down(other, told::add);
+            Lab.down(other, reported::add);
         }
     }
 }

@@ -15,7 +15,7 @@ import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.SiteServer;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +59,7 @@ class DrillReadinessTest {
 
     private static DrillReadiness ready(String output) {
         SiteServer server = new SiteServer("n1", "198.18.1.1", URI.create("https://198.18.1.1:2379"), "/data");
-        return new DrillReadiness("home", new SaidDoors(output), List.of(server));
+        return new DrillReadiness("home", new FixedReplyAccess(output), List.of(server));
     }
 
     private static Drill drill(Target target) {
@@ -76,11 +76,11 @@ class DrillReadinessTest {
     }
 
     /** Nodes that all print the same output. */
-    private record SaidDoors(String said) implements ShellDoors {
+    private record FixedReplyAccess(String reply) implements ShellOnlyAccess {
 
         @Override
         public Shell shell(String node) {
-            return (script, deadline) -> new Shell.Result(0, said, "");
+            return (script, deadline) -> new Shell.Result(0, reply, "");
         }
 
         @Override

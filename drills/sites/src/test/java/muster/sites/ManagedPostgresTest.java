@@ -22,7 +22,7 @@ import muster.engine.fault.RequestedSwitchover;
 import muster.engine.history.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.Kubeconfig;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.postgres.LoginSecret;
 import muster.kubernetes.postgres.ManagedCluster;
@@ -122,7 +122,7 @@ class ManagedPostgresTest {
                         new ServerSite.Identity("home", "cluster", List.of("n1", "n2")),
                         List.of(),
                         new PodSet("db", "pg")),
-                new ShutDoors(),
+                new RefusingAccess(),
                 new ApiServers(nobodys(), List.of()),
                 Map.of());
         assertThatThrownBy(() -> cluster.fit(kept, drill, FaultPolicy.inspecting()))
@@ -182,7 +182,7 @@ class ManagedPostgresTest {
     }
 
     /** Access to nodes that must not be used. */
-    private static final class ShutDoors implements ShellDoors {
+    private static final class RefusingAccess implements ShellOnlyAccess {
         @Override
         public Shell shell(String node) {
             throw new AssertionError("no shell is wanted");

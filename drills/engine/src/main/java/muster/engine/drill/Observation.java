@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 public enum Observation {
     /** A run of {@code muster observe}. */
-    OBSERVE("observe", "Watching, breaking nothing", 9, 200),
+    OBSERVE("observe", "Observation without a fault", 9, 200),
 
     /** A run of {@code muster observe --throughput}. It inserts, so that no write waits for the lock on another's row. */
     THROUGHPUT("throughput", "Writing as fast as the store acknowledges", 32, 1_000),
@@ -79,7 +79,7 @@ public enum Observation {
         return new Drill(
                 id,
                 name,
-                "Whatever happens meanwhile is seen from a client's side.",
+                "Any failure in this time is measured from a client's side.",
                 List.of("observation"),
                 store,
                 workload(),

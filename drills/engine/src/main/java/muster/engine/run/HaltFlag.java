@@ -23,7 +23,7 @@ public record HaltFlag(StateFolder state) {
      * @param why the reason that other users see
      * @throws UserException if it cannot be written
      */
-    public void raise(String why) {
+    public void set(String why) {
         Path fresh = state.halted().resolveSibling("halted.new");
         try {
             Files.createDirectories(state.path());
@@ -59,7 +59,7 @@ public record HaltFlag(StateFolder state) {
      *
      * @throws UserException if it is set
      */
-    public void refuseIfRaised() {
+    public void refuseIfSet() {
         why().ifPresent(why -> {
             throw new UserException(ErrorMessage.of("drills-halted", "drills are halted: %s", why), "muster resume");
         });

@@ -170,7 +170,7 @@ public final class Runner {
     private SiteLock lockSite(String who) throws InterruptedException {
         // The halt command sets the flag first and then waits for the drill's lock. So the flag is checked after that
         // lock is taken, and no drill can slip through.
-        new HaltFlag(state).refuseIfRaised();
+        new HaltFlag(state).refuseIfSet();
         return SiteLock.take(site, who, new LockRecord(state.heldLock()));
     }
 

@@ -86,7 +86,7 @@ edges() {
 }
 
 # Prints the port of the SSH connection that runs this script. sudo removes the variable from its children's environment, not from its own.
-door() {
+access_port() {
     process=$$
     while [ "${process:-0}" -gt 1 ]; do
         port=$(tr '\0' '\n' <"/proc/$process/environ" 2>/dev/null | sed -n 's/^SSH_CONNECTION=.* \([0-9]*\)$/\1/p')
@@ -97,7 +97,7 @@ door() {
 }
 
 whole_node() {
-    port=$(door)
+    port=$(access_port)
     if [ -z "$port" ]; then
         echo "$name: is not accessed by ssh, so Muster could not reach it during the fault" >&2
         return 1
@@ -223,9 +223,9 @@ try_peers() {
     tries=
     for peer; do
         {
-            said=0
-            timeout "$patience" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "${peer#*=}" "$between" 2>/dev/null || said=$?
-            if [ "$said" = 124 ]; then echo "silent ${peer%%=*}"; else echo "heard ${peer%%=*}"; fi
+            response=0
+            timeout "$patience" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "${peer#*=}" "$between" 2>/dev/null || response=$?
+            if [ "$response" = 124 ]; then echo "silent ${peer%%=*}"; else echo "heard ${peer%%=*}"; fi
         } &
         tries="$tries $!"
     done

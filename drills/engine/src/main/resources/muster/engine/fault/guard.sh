@@ -179,20 +179,20 @@ recover_unattended() {
     open_lock 9 "$here/gate"
     flock 9
     # Another drill may have locked the node since and injected the same fault.
-    is_open "$harm" || exit 0
-    unmark "$harm/injectable" || :
-    sh "$harm/heal" >/dev/null 2>&1 8>&- 9>&- || :
+    is_open "$fault" || exit 0
+    unmark "$fault/injectable" || :
+    sh "$fault/heal" >/dev/null 2>&1 8>&- 9>&- || :
     rounds=25
     while [ "$rounds" -gt 0 ]; do
-        if seen=$(sh "$harm/clean" 2>&1 8>&- 9>&-); then
-            write_over "$harm/outcome" "the node healed by itself: $(printf '%s\n' "$seen" | tail -n 1)" || :
-            unmark "$harm/unhealed" || :
+        if seen=$(sh "$fault/clean" 2>&1 8>&- 9>&-); then
+            write_over "$fault/outcome" "the node healed by itself: $(printf '%s\n' "$seen" | tail -n 1)" || :
+            unmark "$fault/unhealed" || :
             exit 0
         fi
         rounds=$((rounds - 1))
         sleep 0.2
     done
-    write_over "$harm/outcome" "$(printf '%s\n' "$seen" | tail -n 1)" || :
+    write_over "$fault/outcome" "$(printf '%s\n' "$seen" | tail -n 1)" || :
     exec 9>&-
     sleep 2
 }
@@ -241,15 +241,15 @@ case $verb in
             seconds_until "$until"
             refuse "another drill runs here: $who, since $(((now - since) / 100)) s, until in $left s at the latest"
         fi
-        for harm in "$here"/harms/*; do
+        for fault in "$here"/harms/*; do
             # If arming was interrupted, the fault stays unarmed: arm needs the lock that this command holds.
-            if ! is_open "$harm"; then
-                forget_old "$harm"
+            if ! is_open "$fault"; then
+                forget_old "$fault"
                 continue
             fi
-            read -r _ deadline <"$harm/deadline"
+            read -r _ deadline <"$fault/deadline"
             seconds_until "$deadline"
-            refuse "an earlier drill's fault is still open here: $(cat "$harm/what"), recovers by itself in $left s at the latest"
+            refuse "an earlier drill's fault is still open here: $(cat "$fault/what"), recovers by itself in $left s at the latest"
         done
         enter_lease
         now
@@ -269,7 +269,7 @@ case $verb in
         fi
         ;;
     arm)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         lock_node
         require_not_halted
         require_lease "$2"
@@ -277,40 +277,40 @@ case $verb in
             refuse "it was armed or healed before"
         fi
         printf '%s\n' "$1" >>"$here/used"
-        mkdir "$harm"
-        : >"$harm/injectable"
-        : >"$harm/unhealed"
-        : >"$harm/watch"
-        reserve "$harm/outcome"
-        put "$harm/what" "$4"
-        put "$harm/heal" "$5"
-        put "$harm/clean" "$6"
-        put "$harm/alarm" "$7"
+        mkdir "$fault"
+        : >"$fault/injectable"
+        : >"$fault/unhealed"
+        : >"$fault/watch"
+        reserve "$fault/outcome"
+        put "$fault/what" "$4"
+        put "$fault/heal" "$5"
+        put "$fault/clean" "$6"
+        put "$fault/alarm" "$7"
         now
-        put "$harm/deadline" "$boot $((now + $3))"
-        sync "$harm/heal" "$harm/clean" "$harm/alarm" "$harm/deadline" "$harm" "$here/harms"
-        alarm "$harm" set "$3"
+        put "$fault/deadline" "$boot $((now + $3))"
+        sync "$fault/heal" "$fault/clean" "$fault/alarm" "$fault/deadline" "$fault" "$here/harms"
+        alarm "$fault" set "$3"
         # Written last, and synced before anything can be injected: the caller or the node's power may fail at any point during arming.
-        put "$harm/armed" "$now"
-        sync "$harm/armed" "$harm"
+        put "$fault/armed" "$now"
+        sync "$fault/armed" "$fault"
         ;;
     armed)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         rounds=100
-        until shown=$(alarm "$harm" shows 2>&1); do
+        until shown=$(alarm "$fault" shows 2>&1); do
             rounds=$((rounds - 1))
-            [ "$rounds" -gt 0 ] && [ -d "$harm" ] || refuse "no recovery timer is running${shown:+: $shown}"
+            [ "$rounds" -gt 0 ] && [ -d "$fault" ] || refuse "no recovery timer is running${shown:+: $shown}"
             sleep 0.02
         done
-        require_armed "$harm"
+        require_armed "$fault"
         echo "recovers by itself in $(((deadline - now) / 100)) s at the latest${shown:+: $shown}"
         ;;
     inject)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         lock_node
         require_not_halted
         require_lease "$2"
-        require_armed "$harm"
+        require_armed "$fault"
         timeout --foreground -k 1 20 sh -c "$3" 9>&-
         ;;
     act)
@@ -320,46 +320,46 @@ case $verb in
         timeout --foreground -k 1 "$2" sh -c "$3" 9>&-
         ;;
     heal)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         lock_node
-        if [ ! -e "$harm/armed" ]; then
+        if [ ! -e "$fault/armed" ]; then
             # Nothing is injected without arming. A late arm or inject command must see that recovery already ran.
             mark_used "$1"
             echo "$not_armed"
             exit 76
         fi
-        if [ ! -e "$harm/unhealed" ]; then
+        if [ ! -e "$fault/unhealed" ]; then
             # The node already recovered automatically, and another drill may have locked it since.
-            text_of "$harm/outcome"
+            text_of "$fault/outcome"
             echo
             exit 76
         fi
-        unmark "$harm/injectable" || echo "it cannot be noted in $harm that this was healed" >&2
+        unmark "$fault/injectable" || echo "it cannot be noted in $fault that this was healed" >&2
         sh -c "$2" 9>&-
         ;;
     disarm)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         lock_node
         # An inject command may still be on its way: only a recovery that held this lock prevents it.
-        if is_open "$harm" && [ -e "$harm/injectable" ]; then
+        if is_open "$fault" && [ -e "$fault/injectable" ]; then
             refuse "its recovery has not run, or could not be recorded"
         fi
-        said=$(alarm "$harm" clear 2>&1) || [ ! -s "$harm/alarm" ] ||
-            refuse "its alarm is not cleared: $(printf '%s\n' "$said" | tail -n 1)"
+        response=$(alarm "$fault" clear 2>&1) || [ ! -s "$fault/alarm" ] ||
+            refuse "its alarm is not cleared: $(printf '%s\n' "$response" | tail -n 1)"
         mark_used "$1"
         # Deletes the marker of an open fault first, because this command may be interrupted.
-        said=$(rm -f "$harm/armed" 2>&1 && rm -rf "$harm" 2>&1) ||
-            refuse "it cannot be forgotten: $(printf '%s\n' "$said" | tail -n 1)"
+        response=$(rm -f "$fault/armed" 2>&1 && rm -rf "$fault" 2>&1) ||
+            refuse "it cannot be forgotten: $(printf '%s\n' "$response" | tail -n 1)"
         echo "disarmed"
         ;;
     watch)
-        harm=$here/harms/$1
+        fault=$here/harms/$1
         trap '' HUP
-        [ -e "$harm/watch" ] || exit 0
-        open_lock 8 "$harm/watch"
+        [ -e "$fault/watch" ] || exit 0
+        open_lock 8 "$fault/watch"
         flock 8
-        while [ -d "$harm" ]; do
-            if is_due "$harm"; then
+        while [ -d "$fault" ]; do
+            if is_due "$fault"; then
                 recover_unattended
             else
                 sleep 0.2
@@ -368,41 +368,41 @@ case $verb in
         ;;
     open)
         left_open=0
-        for harm in "$here"/harms/*; do
-            [ -d "$harm" ] || continue
-            if [ ! -e "$harm/armed" ]; then
-                echo "${harm##*/}: $not_armed"
+        for fault in "$here"/harms/*; do
+            [ -d "$fault" ] || continue
+            if [ ! -e "$fault/armed" ]; then
+                echo "${fault##*/}: $not_armed"
                 continue
             fi
-            seen=$(text_of "$harm/outcome")
-            if [ ! -e "$harm/unhealed" ]; then
-                echo "${harm##*/}: $seen"
+            seen=$(text_of "$fault/outcome")
+            if [ ! -e "$fault/unhealed" ]; then
+                echo "${fault##*/}: $seen"
                 continue
             fi
             left_open=1
-            read -r _ deadline 2>/dev/null <"$harm/deadline" || deadline=0
+            read -r _ deadline 2>/dev/null <"$fault/deadline" || deadline=0
             seconds_until "$deadline"
-            echo "${harm##*/}: open, recovers by itself in $left s at the latest${seen:+; not yet: $seen}"
+            echo "${fault##*/}: open, recovers by itself in $left s at the latest${seen:+; not yet: $seen}"
         done
         exit "$left_open"
         ;;
     halt)
         noted=yes
         write_over "$here/halted" "$1" || noted=no
-        for harm in "$here"/harms/*; do
-            is_open "$harm" || continue
-            if write_over "$harm/deadline" "$boot 0"; then
-                alarm "$harm" ring || :
+        for fault in "$here"/harms/*; do
+            is_open "$fault" || continue
+            if write_over "$fault/deadline" "$boot 0"; then
+                alarm "$fault" ring || :
             else
                 # The deadline cannot be changed, so recovery starts now.
-                setsid sh "$0" "$here" heal-now "${harm##*/}" </dev/null >/dev/null 2>&1 7>&- 9>&- &
+                setsid sh "$0" "$here" heal-now "${fault##*/}" </dev/null >/dev/null 2>&1 7>&- 9>&- &
             fi
         done
         [ "$noted" = yes ] || refuse "$here/halted cannot be written, so that new drills are not refused here"
         ;;
     heal-now)
-        harm=$here/harms/$1
-        while [ -d "$harm" ]; do recover_unattended; done
+        fault=$here/harms/$1
+        while [ -d "$fault" ]; do recover_unattended; done
         ;;
     resume)
         write_over "$here/halted" '' || refuse "$here/halted cannot be written"

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 /** The checks of replicas, elements and accounts, each with evidence for every verdict: holds, broken and undecided. */
 class ReplicaChecksTest {
 
-    private static EvidenceBuilder of(Told told) {
+    private static EvidenceBuilder of(HistoryBuilder told) {
         EvidenceBuilder builder = EvidenceBuilder.members(3);
         told.list().forEach(builder::op);
         return builder;
     }
 
-    private static Evidence ended(Told told) {
+    private static Evidence ended(HistoryBuilder told) {
         return of(told).ended(10_000).build();
     }
 
@@ -45,8 +45,8 @@ class ReplicaChecksTest {
     }
 
     /** Client 1 writes x and y repeatedly, and p2 shows both at once. Meanwhile client 2 reads y and writes z. */
-    private static Told faithful() {
-        Told told = new Told();
+    private static HistoryBuilder faithful() {
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 12; i++) {
             told.write(1, "x", "x" + i, i * 100L)
                     .write(1, "y", "y" + i, i * 100L + 10)
@@ -69,7 +69,7 @@ class ReplicaChecksTest {
 
     @Test
     void sessionGuarantees_areBrokenByOlderValue() {
-        Told told = faithful().read(1, "x", "x3", "p3", 5_000);
+        HistoryBuilder told = faithful().read(1, "x", "x3", "p3", 5_000);
         broken(
                 new SessionGuarantees(),
                 ended(told),
@@ -96,8 +96,11 @@ class ReplicaChecksTest {
 
     @Test
     void sessionGuarantees_areUndecidedWithoutReplicaReads() {
-        undecided(new SessionGuarantees(), ended(new Told().write(1, "x", "a", 0)), "Only 0 local reads were answered");
-        Told told = new Told();
+        undecided(
+                new SessionGuarantees(),
+                ended(new HistoryBuilder().write(1, "x", "a", 0)),
+                "Only 0 local reads were answered");
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 12; i++) {
             told.read(1, "x", null, "p2", i * 10L);
         }
@@ -105,8 +108,8 @@ class ReplicaChecksTest {
         undecided(new SessionGuarantees(), ended(faithful().write(1, "x", "x0", 9_000)), "A value was written twice");
     }
 
-    private static Told lagging() {
-        Told told = new Told().write(1, "x", "a", 0).write(1, "x", "b", 100);
+    private static HistoryBuilder lagging() {
+        HistoryBuilder told = new HistoryBuilder().write(1, "x", "a", 0).write(1, "x", "b", 100);
         for (int i = 0; i < 10; i++) {
             told.read(2, "x", "a", "p2", 110 + i * 10L);
         }
@@ -130,17 +133,17 @@ class ReplicaChecksTest {
     void stalenessBound_isUndecidedWithoutTraffic() {
         undecided(
                 new StalenessBound(Duration.ofSeconds(1)),
-                ended(new Told().write(1, "x", "a", 0).read(1, "x", "a", "p2", 5)),
+                ended(new HistoryBuilder().write(1, "x", "a", 0).read(1, "x", "a", "p2", 5)),
                 "Only 1 local read was answered");
-        Told told = new Told();
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 12; i++) {
             told.read(1, "x", null, "p2", i * 10L);
         }
         undecided(new StalenessBound(Duration.ofSeconds(1)), ended(told), "No write was acknowledged");
     }
 
-    private static Told bank(String last) {
-        Told told = new Told().transfer("a0>a1:5", 0);
+    private static HistoryBuilder bank(String last) {
+        HistoryBuilder told = new HistoryBuilder().transfer("a0>a1:5", 0);
         for (int i = 0; i < 10; i++) {
             told.snapshot("a0=-5 a1=5", 10 + i * 10L);
         }
@@ -172,17 +175,20 @@ class ReplicaChecksTest {
 
     @Test
     void bankInvariant_isUndecidedWithoutTraffic() {
-        undecided(new BankInvariant(), ended(new Told().transfer("a0>a1:5", 0)), "Only 0 snapshots were answered");
+        undecided(
+                new BankInvariant(),
+                ended(new HistoryBuilder().transfer("a0>a1:5", 0)),
+                "Only 0 snapshots were answered");
         undecided(new BankInvariant(), ended(bank("a0:7")), "Call 12 was answered with no list of balances");
-        Told told = new Told();
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 10; i++) {
             told.snapshot(null, i * 10L);
         }
         undecided(new BankInvariant(), ended(told), "No transfer was acknowledged");
     }
 
-    private static Told elements() {
-        Told told = new Told().insert(1, "e0", "v0", 0).insert(1, "e1", "v1", 5);
+    private static HistoryBuilder elements() {
+        HistoryBuilder told = new HistoryBuilder().insert(1, "e0", "v0", 0).insert(1, "e1", "v1", 5);
         told.add(1, Operation.Kind.INSERT, "e2", "v2", "p1", 8, 9, new Outcome.Unknown("no answer"));
         for (int i = 0; i < 10; i++) {
             told.read(2, "e0", "v0", 10 + i * 10L);
@@ -224,10 +230,13 @@ class ReplicaChecksTest {
     @Test
     void elementsPersist_isUndecidedWithoutReadBackOrReads() {
         undecided(new ElementsPersist(), ended(elements()), "not read back");
-        undecided(new ElementsPersist(), ended(new Told().write(1, "x", "a", 0)), "No element was acknowledged");
         undecided(
                 new ElementsPersist(),
-                of(new Told().insert(1, "e0", "v0", 0))
+                ended(new HistoryBuilder().write(1, "x", "a", 0)),
+                "No element was acknowledged");
+        undecided(
+                new ElementsPersist(),
+                of(new HistoryBuilder().insert(1, "e0", "v0", 0))
                         .readBack(50, 0)
                         .ended(60)
                         .build(),

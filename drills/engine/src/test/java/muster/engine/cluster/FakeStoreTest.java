@@ -87,15 +87,15 @@ final class FakeStoreTest extends StoreContract {
         store.start("m2");
         store.lead("m2");
         assertThat(store.inspect(second, 0, LIMIT).response())
-                .isInstanceOfSatisfying(StatusSample.RaftSample.class, standing -> {
-                    assertThat(standing.role()).isEqualTo(StatusSample.Role.LEADER);
-                    assertThat(standing.term()).isEqualTo(3);
+                .isInstanceOfSatisfying(StatusSample.RaftSample.class, sample -> {
+                    assertThat(sample.role()).isEqualTo(StatusSample.Role.LEADER);
+                    assertThat(sample.term()).isEqualTo(3);
                 });
         store.lead(null);
         assertThat(store.inspect(second, 0, LIMIT).response())
                 .isInstanceOfSatisfying(
                         StatusSample.RaftSample.class,
-                        standing -> assertThat(standing.leader()).isNull());
+                        sample -> assertThat(sample.leader()).isNull());
         store.say("m2", new StatusSample.TimedOut("no answer"));
         assertThat(store.inspect(second, 0, LIMIT).response()).isEqualTo(new StatusSample.TimedOut("no answer"));
     }

@@ -28,7 +28,7 @@ public abstract class SiteContract {
     protected abstract Site site();
 
     /** Creates a fault for a member. */
-    public interface Pull {
+    public interface FaultCase {
         /**
          * Creates the fault.
          *
@@ -41,7 +41,7 @@ public abstract class SiteContract {
     protected abstract void knock(Member member) throws InterruptedException;
 
     /** The faults that every site must support. */
-    static Stream<Pull> levers() {
+    static Stream<FaultCase> faultsToTry() {
         return Stream.of(
                 (member, others) -> new ResolvedFault.Kill(member),
                 (member, others) -> new ResolvedFault.Terminate(member),
@@ -108,7 +108,7 @@ public abstract class SiteContract {
 
     @ParameterizedTest
     @MethodSource("levers")
-    public void recoveryWithoutFault_changesNothing(Pull pull) throws InterruptedException {
+    public void recoveryWithoutFault_changesNothing(FaultCase pull) throws InterruptedException {
         Member member = site().members().getFirst();
         FaultScripts scripts = scripts(pull, member);
         Shell.Result before = run(member, scripts.verifyRecovered());
@@ -124,7 +124,7 @@ public abstract class SiteContract {
 
     @ParameterizedTest
     @MethodSource("levers")
-    public void fault_lastsUntilRecovery(Pull pull) throws InterruptedException {
+    public void fault_lastsUntilRecovery(FaultCase pull) throws InterruptedException {
         Member member = site().members().getLast();
         FaultScripts scripts = scripts(pull, member);
         assertThat(run(member, scripts.inject()).ok()).isTrue();
@@ -142,7 +142,7 @@ public abstract class SiteContract {
 
     @ParameterizedTest
     @MethodSource("levers")
-    public void fault_doesNotAffectOtherMembers(Pull pull) throws InterruptedException {
+    public void fault_doesNotAffectOtherMembers(FaultCase pull) throws InterruptedException {
         Member member = site().members().getFirst();
         run(member, scripts(pull, member).inject());
         awaitOk(member, scripts(pull, member).verifyInjected());
@@ -152,7 +152,7 @@ public abstract class SiteContract {
         }
     }
 
-    private FaultScripts scripts(Pull pull, Member member) {
+    private FaultScripts scripts(FaultCase pull, Member member) {
         List<Member> others =
                 site().members().stream().filter(other -> !other.equals(member)).toList();
         FaultScripts scripts = site().scripts(pull.on(member, others));

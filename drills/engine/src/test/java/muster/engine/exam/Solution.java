@@ -46,7 +46,7 @@ final class Solution {
 
     Solution etcdSilent(String member, long from, long to) {
         for (long at = from; at < to; at += 1_000) {
-            etcd.sighting(new StatusSample(
+            etcd.statusSample(new StatusSample(
                     member, at * MILLI, (at + 1_000) * MILLI, new StatusSample.TimedOut("no answer within 1 s")));
         }
         return this;
@@ -72,7 +72,7 @@ final class Solution {
     Solution server(String server, String primary, long timeline, long from, long to) {
         for (long at = from; at < to; at += 100) {
             StatusSample.Role role = server.equals(primary) ? StatusSample.Role.LEADER : StatusSample.Role.FOLLOWER;
-            postgres.sighting(new StatusSample(
+            postgres.statusSample(new StatusSample(
                     server,
                     at * MILLI,
                     (at + 100) * MILLI,

@@ -38,11 +38,11 @@ class FaultContractTest {
 
     @Test
     void everyFault_resolvesToDistinctFaultOfMember() throws ReflectiveOperationException {
-        Set<ResolvedFault> levers = new HashSet<>();
+        Set<ResolvedFault> faultsToTry = new HashSet<>();
         for (Fault fault : SampleFaults.all()) {
-            ResolvedFault lever = fault.resolve(MEMBER, REST);
-            assertThat(lever.member()).isEqualTo(MEMBER);
-            assertThat(levers.add(lever)).as(fault.id()).isTrue();
+            ResolvedFault resolvedFault = fault.resolve(MEMBER, REST);
+            assertThat(resolvedFault.member()).isEqualTo(MEMBER);
+            assertThat(faultsToTry.add(resolvedFault)).as(fault.id()).isTrue();
         }
     }
 

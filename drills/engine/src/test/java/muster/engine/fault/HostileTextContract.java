@@ -156,7 +156,7 @@ public abstract class HostileTextContract {
         if (!whole) {
             return;
         }
-        NodeFault harm = new NodeFault(fault.id(), member, scripts, null, AMPLE, Duration.ZERO, false);
+        NodeFault injection = new NodeFault(fault.id(), member, scripts, null, AMPLE, Duration.ZERO, false);
         AtomicLong clock = new AtomicLong();
         lock(site, member);
         Path ledger = folder.resolve(UUID.randomUUID().toString());
@@ -168,7 +168,7 @@ public abstract class HostileTextContract {
                     open,
                     event -> {},
                     () -> clock.addAndGet(Duration.ofSeconds(3).toNanos()));
-            Injection.open(injectionContext, List.of(harm), 1).getFirst().close();
+            Injection.open(injectionContext, List.of(injection), 1).getFirst().close();
         }
     }
 

@@ -45,11 +45,11 @@ class WholeNodeFilterTest {
         Ran ran = drop("");
 
         assertThat(ran.exit()).isNotZero();
-        assertThat(ran.said()).contains("n1: no device leads to another machine");
+        assertThat(ran.reply()).contains("n1: no device leads to another machine");
         assertThat(ran.rules()).isEmpty();
     }
 
-    private record Ran(int exit, String said, String rules) {}
+    private record Ran(int exit, String reply, String rules) {}
 
     private Ran drop(String routes) throws IOException, InterruptedException {
         Path rules = folder.resolve("rules");

@@ -152,7 +152,7 @@ public final class EvidenceBuilder {
     }
 
     /** Adds a status sample unchanged. */
-    public EvidenceBuilder sighting(StatusSample sample) {
+    public EvidenceBuilder statusSample(StatusSample sample) {
         samples.add(sample);
         return this;
     }
@@ -246,7 +246,7 @@ public final class EvidenceBuilder {
     public EvidenceBuilder says(
             String member, @Nullable String leader, long term, long fromMillis, long toMillis, long stepMillis) {
         for (long at = fromMillis; at < toMillis; at += stepMillis) {
-            sighting(new StatusSample(member, at * MILLI, (at + 1) * MILLI, state(member, leader, term)));
+            statusSample(new StatusSample(member, at * MILLI, (at + 1) * MILLI, state(member, leader, term)));
         }
         return this;
     }
@@ -254,7 +254,7 @@ public final class EvidenceBuilder {
     /** Adds status samples of a member that refuses connections, one per step. */
     public EvidenceBuilder dead(String member, long fromMillis, long toMillis, long stepMillis) {
         for (long at = fromMillis; at < toMillis; at += stepMillis) {
-            sighting(new StatusSample(
+            statusSample(new StatusSample(
                     member, at * MILLI, (at + 1) * MILLI, new StatusSample.ConnectionRefused("connection refused")));
         }
         return this;

@@ -136,9 +136,9 @@ class HistoryLogTest {
                     .count();
             assertThat(history.ops()).hasSize((int) sends);
             for (Operation op : history.ops()) {
-                Operation told = everyKind().get((int) op.id());
-                assertThat(op.argument()).isEqualTo(told.argument());
-                assertThat(op.outcome()).isIn(told.outcome(), new Outcome.Unknown("its end was never recorded"));
+                Operation reported = everyKind().get((int) op.id());
+                assertThat(op.argument()).isEqualTo(reported.argument());
+                assertThat(op.outcome()).isIn(reported.outcome(), new Outcome.Unknown("its end was never recorded"));
             }
         }
     }
@@ -196,9 +196,9 @@ class HistoryLogTest {
                 .redirectOutput(output.toFile())
                 .start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        String said = Files.readString(output);
-        assertThat(process.exitValue()).as(said).isZero();
-        int taken = Integer.parseInt(said.strip());
+        String reply = Files.readString(output);
+        assertThat(process.exitValue()).as(reply).isZero();
+        int taken = Integer.parseInt(reply.strip());
         assertThat(taken).isPositive();
         assertThat(HistoryReader.read(folder.resolve("history.jsonl")).ops()).hasSize(taken);
         ChecksummedLog.Content journal = ChecksummedLog.read(folder.resolve("journal.jsonl"));

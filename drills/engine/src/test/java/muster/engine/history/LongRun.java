@@ -130,8 +130,8 @@ public record LongRun(int seconds, int rate) {
             int client = (int) (id % CLIENTS);
             String key = "k" + random.nextInt(KEYS);
             Operation.Kind kind = List.of(Operation.Kind.values()).get(random.nextInt(4));
-            @Nullable String standing = registers.get(key);
-            if (kind == Operation.Kind.COMPARE_AND_SET && standing == null) {
+            @Nullable String sample = registers.get(key);
+            if (kind == Operation.Kind.COMPARE_AND_SET && sample == null) {
                 kind = Operation.Kind.WRITE;
             }
             String argument = kind.mutates() ? "v" + id : null;
@@ -146,7 +146,7 @@ public record LongRun(int seconds, int rate) {
                     kind,
                     key,
                     argument,
-                    kind == Operation.Kind.COMPARE_AND_SET ? standing : null,
+                    kind == Operation.Kind.COMPARE_AND_SET ? sample : null,
                     "m" + (client % 3 + 1),
                     due,
                     due + MILLI / 20,
@@ -159,7 +159,7 @@ public record LongRun(int seconds, int rate) {
                     op.sentNanos() + Duration.ofMillis(2).toNanos(),
                     dead
                             ? new Outcome.Refused("refused the connection")
-                            : new Outcome.Acked(argument == null ? standing : argument, position));
+                            : new Outcome.Acked(argument == null ? sample : argument, position));
         }
     }
 }

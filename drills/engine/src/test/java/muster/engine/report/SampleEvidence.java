@@ -157,22 +157,24 @@ public final class SampleEvidence {
         Operation op = plan.draft();
         long term = plan.effect() < LEADS ? 4 : 5;
         boolean heard = op.doneNanos() < KILL || (op.doneNanos() > LEADS && op.sentNanos() > KILL);
-        @Nullable String standing = registers.get(op.key());
+        @Nullable String raftSample = registers.get(op.key());
         String argument = op.argument();
         if (argument == null) {
             return heard
                     ? ended(
                             op,
                             op.doneNanos(),
-                            new Outcome.Acked(standing, new LogPosition(op.endpoint(), term, revision)))
+                            new Outcome.Acked(raftSample, new LogPosition(op.endpoint(), term, revision)))
                     : op;
         }
         boolean swap = op.kind() == Operation.Kind.COMPARE_AND_SET;
-        boolean fits = !swap || (standing != null && random.nextInt(10) < 7);
-        Operation asked = swap ? expecting(op, fits && standing != null ? standing : "c0-0") : op;
+        boolean fits = !swap || (raftSample != null && random.nextInt(10) < 7);
+        Operation asked = swap ? expecting(op, fits && raftSample != null ? raftSample : "c0-0") : op;
         if (!fits) {
             return ended(
-                    asked, op.doneNanos(), new Outcome.Acked(standing, new LogPosition(op.endpoint(), term, revision)));
+                    asked,
+                    op.doneNanos(),
+                    new Outcome.Acked(raftSample, new LogPosition(op.endpoint(), term, revision)));
         }
         registers.put(op.key(), argument);
         revision++;
@@ -199,7 +201,7 @@ public final class SampleEvidence {
         StatusSample.Response response = dead
                 ? new StatusSample.ConnectionRefused("connection refused")
                 : EvidenceBuilder.state(member, leader, later ? 5 : 4);
-        builder.sighting(new StatusSample(member, asked, answered, response));
+        builder.statusSample(new StatusSample(member, asked, answered, response));
     }
 
     private void events() {

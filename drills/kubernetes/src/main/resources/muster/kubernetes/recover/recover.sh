@@ -95,7 +95,7 @@ require_taken() {
     [ "$(cat "$taken" 2>/dev/null)" = "$id" ] || fail "is not taken for this recovery"
 }
 
-let_go() {
+release_hold() {
     [ -e "$held" ] || [ -e "$held_settings" ] || return 0
     rm -f "$held" "$held_settings" "$taken_down"
     rmdir "${held_settings%/*}" 2>/dev/null || :
@@ -176,9 +176,9 @@ await_reset() {
         grep -o 'Managed etcd cluster membership has been reset.*' | tail -n 1 | cut -c 1-80 || :)
     drop_settings
     if [ -z "$closing" ]; then
-        said=$(log_excerpt)
+        response=$(log_excerpt)
         [ -e "$flag" ] || rm -f "$reset_began"
-        fail "the reset did not say its closing line: $said"
+        fail "the reset did not say its closing line: $response"
     fi
     echo "$node: \"$closing…\""
 }
@@ -243,7 +243,7 @@ case $verb in
             [ "$(uptime_seconds)" -lt "$kill_at" ] || [ -z "$pid" ] || kill -KILL "$pid" 2>/dev/null || :
             sleep 0.2
         done
-        let_go
+        release_hold
         echo "$node: k3s does not run"
         ;;
     stopped)
@@ -378,7 +378,7 @@ Environment=K3S_CONFIG_FILE=$config
         ;;
     snapshot)
         find "$snapshots" -name "$drill_snapshot-*" -type f -delete 2>/dev/null || :
-        said=$(k3s etcd-snapshot save --name "$drill_snapshot" 2>&1) || fail "no snapshot is saved: $(printf '%s\n' "$said" | tail -n 1 | cut -c 1-200)"
+        response=$(k3s etcd-snapshot save --name "$drill_snapshot" 2>&1) || fail "no snapshot is saved: $(printf '%s\n' "$response" | tail -n 1 | cut -c 1-200)"
         file=$(newest_saved)
         [ -n "$file" ] || fail "a snapshot was saved, and none is in $snapshots"
         echo "$node: saved $file, $(bytes "$file") bytes"

@@ -32,9 +32,9 @@ health() {
 
 case $1 in
     leads)
-        said=$(role "$3")
-        if [ "$said" != primary ]; then
-            echo "$2: asked for its role, its instance manager says: $said" >&2
+        response=$(role "$3")
+        if [ "$response" != primary ]; then
+            echo "$2: asked for its role, its instance manager says: $response" >&2
             exit 1
         fi
         echo "$2 says that it is the primary"

@@ -20,19 +20,19 @@ split_response() {
 }
 
 # rpc ADDRESS METHOD [MESSAGE]: MESSAGE is in octal escapes of printf. Sets $answer to the response, one byte per line as a decimal number. If
-# the call fails, returns 1 and sets $said to the reason.
+# the call fails, returns 1 and sets $response to the reason.
 rpc() {
     answer=$(printf "\\000\\000\\000\\000\\$(printf %03o $((${#3} / 4)))$3" |
         curl --silent --show-error --max-time "${limit:-5}" --cacert "$certificates/server-ca.crt" \
             --cert "$certificates/client.crt" --key "$certificates/client.key" --http2 --dump-header - \
             --output - --data-binary @- --header 'content-type: application/grpc' --header 'te: trailers' \
             "https://$1:2379/etcdserverpb.$2" 2>&1 | od -An -v -tu1 -w1 | split_response)
-    said=${answer%%"$newline"*}
-    answer=${answer#"$said"}
-    case "; $said" in
+    response=${answer%%"$newline"*}
+    answer=${answer#"$response"}
+    case "; $response" in
         *'; grpc-status: 0;'*) return 0 ;;
     esac
-    said=$(printf '%s\n' "${said:-no answer}" | sed 's/.*; grpc-message: //; s/.*curl: /curl: /; s/; .*//')
+    response=$(printf '%s\n' "${response:-no answer}" | sed 's/.*; grpc-message: //; s/.*curl: /curl: /; s/; .*//')
     return 1
 }
 newline='

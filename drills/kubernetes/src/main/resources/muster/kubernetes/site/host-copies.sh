@@ -127,7 +127,7 @@ trial_begin() {
     [ "$size" -lt "$free" ] || cannot_try "a copy of its data takes $(megabytes "$size"), and $(megabytes "$free") are free"
     login "$@"
     as_owner mkdir "$copy" 2>/dev/null || { mkdir "$copy" && chown --reference="$data" "$copy"; }
-    said=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-password 2>&1) ||
+    response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-password 2>&1) ||
         cannot_try "no copy can be made: $(reason)"
     start_copy "$(cat "$record/superuser")" || cannot_try "no server starts on a copy: $(tail -n 1 "$trial/log")"
 }
@@ -140,11 +140,11 @@ trial_add() {
 # trial_run DATABASE FILE: runs a compressed file, prints the last lines of its output and of its errors, and returns psql's exit status.
 trial_run() {
     copy=$(cat "$record/trial")
-    said=0
-    gzip -dc "$copy/$2" | copy_psql "$1" "$(cat "$record/superuser")" -X -v VERBOSITY=terse -f - >"$copy/trial.out" 2>"$copy/trial.err" || said=$?
+    response=0
+    gzip -dc "$copy/$2" | copy_psql "$1" "$(cat "$record/superuser")" -X -v VERBOSITY=terse -f - >"$copy/trial.out" 2>"$copy/trial.err" || response=$?
     tail -n 200 "$copy/trial.out"
     head -n 2000 "$copy/trial.err" >&2
-    exit "$said"
+    exit "$response"
 }
 
 trial_end() {

@@ -8,7 +8,7 @@ fail() {
 
 # Prints why a program failed. The last line of its output may be about cleaning up.
 reason() {
-    printf '%s\n' "$said" | grep -m 1 'error: ' || printf '%s\n' "$said" | tail -n 1
+    printf '%s\n' "$response" | grep -m 1 'error: ' || printf '%s\n' "$response" | tail -n 1
 }
 
 # For what the operator must correct first.

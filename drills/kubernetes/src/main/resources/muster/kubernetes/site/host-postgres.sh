@@ -169,7 +169,7 @@ survey_until_settled() {
 }
 
 start_unit() {
-    let_go
+    release_hold
     if is_suspended; then
         kill -s CONT $(processes) 2>/dev/null || :
     elif [ -z "$(main_process)" ]; then
@@ -213,7 +213,7 @@ end_suspended() {
 
 come_back() {
     if [ ! -e "$fault" ]; then
-        let_go
+        release_hold
         echo "$host: nothing was done to $service"
         return 0
     fi
@@ -242,11 +242,11 @@ come_back() {
 become_standby() {
     ! is_suspended || end_suspended
     # In its own process, because a condition would disable set -e in functions.
-    if ! said=$(sh "$0" join "$host" "$rival" 2>&1); then
-        [ -e "$data/PG_VERSION" ] || fail "$said"
-        start_read_only "it runs read-only and is no standby of $rival yet: $said"
+    if ! response=$(sh "$0" join "$host" "$rival" 2>&1); then
+        [ -e "$data/PG_VERSION" ] || fail "$response"
+        start_read_only "it runs read-only and is no standby of $rival yet: $response"
     fi
-    printf '%s\n' "$said"
+    printf '%s\n' "$response"
 }
 
 # join PRIMARY: makes the server a standby of this one. Each step can be repeated.
@@ -267,7 +267,7 @@ join() {
     fi
     set --
     while IFS= read -r each; do set -- "$@" "$each"; done <"$peer/lines"
-    let_go
+    release_hold
     standby_of "$@" >/dev/null
     kept=$(cat "$record/kept")
     rm -f "$read_only" "$joins" "$record/copied"
@@ -318,7 +318,7 @@ allow_promotion() {
 
 promote() {
     is_standby || fail 'is no standby'
-    said=$(as_owner "${program%/*}/pg_ctl" promote --wait --silent --pgdata="$data" 2>&1) || fail "was not promoted: $said"
+    response=$(as_owner "${program%/*}/pg_ctl" promote --wait --silent --pgdata="$data" 2>&1) || fail "was not promoted: $response"
     echo "$host: promoted"
 }
 

@@ -109,7 +109,7 @@ copy_of() {
     done <"$record/tablespaces"
     wal=$(cat "$record/wal")
     [ -z "$wal" ] || find "$wal" -mindepth 1 -delete
-    if ! said=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$new" ${wal:+"--waldir=$wal"} --wal-method=stream --checkpoint=fast \
+    if ! response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$new" ${wal:+"--waldir=$wal"} --wal-method=stream --checkpoint=fast \
         --slot="$slot" --no-password 2>&1); then
         fail "pg_basebackup failed: $(reason)"
     fi

@@ -120,13 +120,13 @@ rewind_to() {
         dry=--progress
     fi
     login "$@"
-    if ! said=$(database 2>&1) ||
-        ! said=$(as_owner "${program%/*}/pg_rewind" "$dry" --target-pgdata="$target" --source-server="dbname=$said" 2>&1); then
-        printf '%s\n' "$said" | grep -v '^$' | tail -n 1 | sed 's/^pg_rewind: //'
+    if ! response=$(database 2>&1) ||
+        ! response=$(as_owner "${program%/*}/pg_rewind" "$dry" --target-pgdata="$target" --source-server="dbname=$response" 2>&1); then
+        printf '%s\n' "$response" | grep -v '^$' | tail -n 1 | sed 's/^pg_rewind: //'
         exit 9
     fi
     [ "$mode" != run ] || move_back "$half"
-    printf '%s\n' "$said" | grep -E 'diverged|common checkpoint|no rewind' | sed 's/^pg_rewind: //'
+    printf '%s\n' "$response" | grep -E 'diverged|common checkpoint|no rewind' | sed 's/^pg_rewind: //'
 }
 
 runs() {

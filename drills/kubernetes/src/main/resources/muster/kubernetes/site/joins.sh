@@ -37,8 +37,8 @@ case $host in
         exit 6
         ;;
 esac
-if ! said=$(timeout 3 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$host" "$port" 2>&1); then
-    echo "$node: the server that it would join, $url, cannot be reached from there: ${said##*: }"
+if ! response=$(timeout 3 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$host" "$port" 2>&1); then
+    echo "$node: the server that it would join, $url, cannot be reached from there: ${response##*: }"
     exit 6
 fi
 echo "$node: would join $url"

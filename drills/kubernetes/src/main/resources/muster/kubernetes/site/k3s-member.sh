@@ -34,10 +34,10 @@ uptime_centiseconds() {
 
 # Prints the id of this node's running member in hexadecimal; empty if none responds.
 own_id() {
-    said=$(printf '{}' | curl --silent --show-error --max-time 3 --cacert "$certificates/server-ca.crt" --cert "$certificates/client.crt" \
+    response=$(printf '{}' | curl --silent --show-error --max-time 3 --cacert "$certificates/server-ca.crt" --cert "$certificates/client.crt" \
         --key "$certificates/client.key" --data-binary @- https://127.0.0.1:2382/v3/maintenance/status 2>/dev/null |
         sed -n 's/.*"member_id":"\([0-9]*\)".*/\1/p')
-    [ -z "$said" ] || printf '%x\n' "$said"
+    [ -z "$response" ] || printf '%x\n' "$response"
 }
 
 lost_id() {
@@ -45,7 +45,7 @@ lost_id() {
 }
 
 # Sets all to the cluster's members and entry to the one at this node's address, or to nothing. The read is linearizable, so never stale.
-look() {
+read_member() {
     for peer in $peers; do
         if rpc "$peer" Cluster/MemberList '\010\001'; then
             all=$(listed)
@@ -67,7 +67,7 @@ learner() {
 
 again() {
     if [ "$(uptime_centiseconds)" -ge "$give_up" ]; then
-        echo "$node: $1: ${said:-no answer}" >&2
+        echo "$node: $1: ${response:-no answer}" >&2
         exit 1
     fi
     sleep 0.3
@@ -80,7 +80,7 @@ arithmetic() {
 }
 
 remove() {
-    until look && [ "$entry_id" != "$(lost_id)" ]; do
+    until read_member && [ "$entry_id" != "$(lost_id)" ]; do
         for peer in $peers; do
             [ -z "${entry:-}" ] || ! rpc "$peer" Cluster/MemberRemove "\\010${entry%% *}" || break
         done
@@ -91,12 +91,12 @@ remove() {
 
 join() {
     started=$(server start 8>&-) || exit 1
-    until look && [ -n "$entry" ] && [ "$(own_id)" = "$entry_id" ]; do again "k3s runs, and no new member of it"; done
+    until read_member && [ -n "$entry" ] && [ "$(own_id)" = "$entry_id" ]; do again "k3s runs, and no new member of it"; done
     echo "$started, as $entry_id"
 }
 
 promoted() {
-    until look && [ -n "$entry" ] && ! learner; do again "it stays a learner"; done
+    until read_member && [ -n "$entry" ] && ! learner; do again "it stays a learner"; done
     echo "$node: $entry_id is a voter; $(arithmetic)"
 }
 
@@ -135,8 +135,8 @@ case $verb in
         ;;
     lost)
         [ -d "$lost/etcd" ] || { echo "$node: has its data" && exit 1; }
-        if said=$(server is-down) && [ ! -e "$database" ]; then
-            echo "$said; no database"
+        if response=$(server is-down) && [ ! -e "$database" ]; then
+            echo "$response; no database"
             exit 0
         fi
         id=$(own_id)
@@ -163,8 +163,8 @@ case $verb in
     is-voter)
         [ ! -e "$lost" ] || { echo "$node: its lost data is still there, in $lost" && exit 1; }
         ! server stopped || exit 0
-        said=$(server runs) || { echo "$said" && exit 1; }
-        look || { echo "$node: no other member lists the members: $said" && exit 1; }
+        response=$(server runs) || { echo "$response" && exit 1; }
+        read_member || { echo "$node: no other member lists the members: $response" && exit 1; }
         if [ -z "$entry" ] || learner || [ "$(own_id)" != "$entry_id" ]; then
             echo "$node: does not run as a voter: ${entry:-not a member}"
             exit 1

@@ -28,14 +28,14 @@ ask_member() {
 
 # defragment_peer ADDRESS: a gRPC call with an empty message; its status follows the response as a trailer.
 defragment_peer() {
-    said=$(printf '\000\000\000\000\000' | call --http2 --dump-header - --output /dev/null --data-binary @- \
+    response=$(printf '\000\000\000\000\000' | call --http2 --dump-header - --output /dev/null --data-binary @- \
         --header 'content-type: application/grpc' --header 'te: trailers' \
         "https://$1:2379/etcdserverpb.Maintenance/Defragment" | tr -d '\r' | grep -i '^grpc-status\|^curl' || :)
-    case $said in
+    case $response in
         *'rpc-status: 0') ;;
         # A member that is down defragments its database when it starts: K3s does that at every start (k3s-io/k3s, pkg/etcd).
         'curl: (7)'*) echo "$name: the member at $1 is down" ;;
-        *) echo "$name: the member at $1 was not defragmented: ${said:-no answer}" >&2 && exit 1 ;;
+        *) echo "$name: the member at $1 was not defragmented: ${response:-no answer}" >&2 && exit 1 ;;
     esac
 }
 

@@ -84,8 +84,8 @@ connect() {
 ask() {
     timeout "$1" bash -c 'exec 3<>"/dev/tcp/$0" || exit
         printf "GET /health HTTP/1.0\r\n\r\n" >&3
-        IFS= read -r said <&3
-        printf %s "${said:-the server closed the HTTP connection, because it requires TLS}"' "$health" 2>&1 | tr -d '\r'
+        IFS= read -r response <&3
+        printf %s "${response:-the server closed the HTTP connection, because it requires TLS}"' "$health" 2>&1 | tr -d '\r'
 }
 
 log_excerpt() {
@@ -93,7 +93,7 @@ log_excerpt() {
 }
 
 start() {
-    let_go
+    release_hold
     ! stopped_by_others || exit 0
     find_process
     if [ -z "$pid" ]; then
@@ -101,9 +101,9 @@ start() {
         systemctl start --no-block "$service"
     fi
     until_then=$(($(uptime_seconds) + 50))
-    until said=$(connect); do
+    until response=$(connect); do
         if [ "$(uptime_seconds)" -ge "$until_then" ]; then
-            echo "$name: $service was started, but etcd does not take connections on $at: ${said:-no answer}; $(log_excerpt)" >&2
+            echo "$name: $service was started, but etcd does not take connections on $at: ${response:-no answer}; $(log_excerpt)" >&2
             exit 1
         fi
         sleep 0.1
@@ -202,7 +202,7 @@ case $verb in
         ! same_boot || { echo "$name: was told to restart, and has not come back in order" && exit 1; }
         require_free
         require_running
-        said=$(connect) || { echo "$name: $service runs, but $at does not take connections: $said" && exit 1; }
+        response=$(connect) || { echo "$name: $service runs, but $at does not take connections: $response" && exit 1; }
         forget_down
         echo "$name: up for $(uptime_seconds) s, process $pid$unit runs, etcd takes connections on $at"
         ;;

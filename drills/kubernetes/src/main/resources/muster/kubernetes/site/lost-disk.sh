@@ -59,8 +59,8 @@ case $verb in
             [ ! -e "$away/etcd" ] || { echo "$node: was started without its data" && exit 1; }
             echo "$node: its data stays away; it runs with what it fetched from another server"
         else
-            said=$(server is-down) || { echo "$said" && exit 1; }
-            echo "$said; no database"
+            response=$(server is-down) || { echo "$response" && exit 1; }
+            echo "$response; no database"
         fi
         ;;
     back)

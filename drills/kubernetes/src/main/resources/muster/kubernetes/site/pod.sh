@@ -82,7 +82,7 @@ inside() {
     # shellcheck disable=SC2016 # the container's own variables
     sh -c 'trap "exit 0" TERM; echo $$; while kill -0 "$1"; do sleep 0.1; done' watcher $$ 2>/dev/null | {
         read -r watcher
-        said=0
+        response=0
         "$runc" --root "$containers" exec "$container" sh -c '
             exec 3<&0
             env -i PATH="$PATH" POD_NAME="$POD_NAME" SERVICE="$SERVICE" SERVERS="$SERVERS" sh /muster/server.sh "$@" </dev/null 3<&- &
@@ -91,11 +91,11 @@ inside() {
             watcher=$!
             exec 3<&-
             wait "$server"
-            said=$?
+            response=$?
             kill "$watcher"
-            exit "$said"' "$name" "$@" || said=$?
+            exit "$response"' "$name" "$@" || response=$?
         kill "$watcher" 2>/dev/null || :
-        exit "$said"
+        exit "$response"
     }
 }
 

@@ -9,8 +9,8 @@
 # KIT is the directory of this script and of guard.sh, GUARD the directory of the guard's state.
 set -eu
 export LC_ALL=C
-kit=$1 guard=$2 verb=$3 harm=$4
-unit=muster-heal-$harm
+kit=$1 guard=$2 verb=$3 fault=$4
+unit=muster-heal-$fault
 folder=/etc/systemd/system
 
 case $verb in
@@ -19,11 +19,11 @@ case $verb in
         # deadline belongs to an earlier boot.
         cat >"$folder/$unit.service" <<END
 [Unit]
-Description=Muster undoes what a drill broke ($harm)
+Description=Muster undoes what a drill broke ($fault)
 StartLimitIntervalSec=0
 
 [Service]
-ExecStart=/bin/sh $kit/guard.sh $guard watch $harm
+ExecStart=/bin/sh $kit/guard.sh $guard watch $fault
 Restart=on-failure
 RestartSec=1
 OOMScoreAdjust=-1000
@@ -34,7 +34,7 @@ WantedBy=multi-user.target
 END
         cat >"$folder/$unit.timer" <<END
 [Unit]
-Description=Muster's deadline ($harm)
+Description=Muster's deadline ($fault)
 
 [Timer]
 OnActiveSec=$(($5 * 10))ms

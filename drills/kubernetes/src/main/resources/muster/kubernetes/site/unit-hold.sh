@@ -8,7 +8,7 @@ hold_unit() {
     systemctl daemon-reload
 }
 
-let_go() {
+release_hold() {
     [ -e "$hold" ] || [ -e "$settings" ] || return 0
     rm -f "$hold" "$settings"
     rmdir "${settings%/*}" 2>/dev/null || :

@@ -12,11 +12,11 @@ import muster.engine.history.StatusSample;
 /** An etcd store that supports only status queries, and returns the status that a test sets. */
 final class FakeEtcd implements Store {
 
-    private StatusSample.Response said =
+    private StatusSample.Response output =
             new StatusSample.RaftSample("a1", StatusSample.Role.LEADER, "n1", 4, 20, 20, "3.6.4", 4_096, List.of());
 
     void says(StatusSample.Response next) {
-        said = next;
+        output = next;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class FakeEtcd implements Store {
     @Override
     public StatusSample inspect(Member member, long zeroNanos, Duration deadline) {
         long now = System.nanoTime() - zeroNanos;
-        return new StatusSample(member.name(), now, now, said);
+        return new StatusSample(member.name(), now, now, output);
     }
 
     @Override

@@ -130,10 +130,10 @@ final class KubernetesStoreTest {
     @Test
     void inspect_requiresApiServerAndEtcd() throws Exception {
         assertThat(store.inspect(server, System.nanoTime(), LIMIT).response())
-                .isInstanceOfSatisfying(StatusSample.RaftSample.class, standing -> {
-                    assertThat(standing.version()).isEqualTo("v1.34.4+k3s1, etcd 3.6.4");
-                    assertThat(standing.leader()).isEqualTo("n1");
-                    assertThat(standing.term()).isEqualTo(4);
+                .isInstanceOfSatisfying(StatusSample.RaftSample.class, sample -> {
+                    assertThat(sample.version()).isEqualTo("v1.34.4+k3s1, etcd 3.6.4");
+                    assertThat(sample.leader()).isEqualTo("n1");
+                    assertThat(sample.term()).isEqualTo(4);
                 });
         api.says("/readyz", 500, "[-]poststarthook/rbac/bootstrap-roles failed");
         assertThat(store.inspect(server, System.nanoTime(), LIMIT).response())

@@ -49,7 +49,7 @@ final class FullVolumeTest {
 
     @AfterAll
     static void remove() throws InterruptedException {
-        manifests.said("k3s kubectl delete namespace %s --wait=false".formatted(SPACE));
+        manifests.outputOf("k3s kubectl delete namespace %s --wait=false".formatted(SPACE));
         manifests.forget();
         access.close();
     }
@@ -65,7 +65,7 @@ final class FullVolumeTest {
         String before = new PodExec(access).survey(full);
         assertThat(free(before)).isBetween(20L, 220L << 20);
 
-        manifests.said("""
+        manifests.outputOf("""
                 k3s kubectl exec -n %s %s -- sh -c \
                     'dd if=/dev/zero of=/data/filler bs=1M 2>/dev/null; df -Pk /data >/dev/null'""".formatted(SPACE, full.name()));
         String after = new PodExec(access).survey(full);

@@ -103,16 +103,16 @@ final class PostgresPodsOnClusterTest {
                 Path.of(named("MUSTER_TEST_KUBECONFIG")),
                 Objects.requireNonNullElse(System.getenv("MUSTER_TEST_CONTEXT"), "default"));
         ways = new PodTunnels(kubeconfig, kubeconfig.server());
-        said("k3s kubectl create namespace " + SPACE);
-        made = said("k3s kubectl get crd --ignore-not-found -o name clusters.postgresql.cnpg.io")
+        output("k3s kubectl create namespace " + SPACE);
+        made = output("k3s kubectl get crd --ignore-not-found -o name clusters.postgresql.cnpg.io")
                 .isBlank();
         assertThat(made)
                 .as("CloudNativePG is installed here, whose clusters would go with its definition")
                 .isTrue();
         kubectl("apply -f -", DEFINITION);
-        said("k3s kubectl wait --for=condition=established crd/clusters.postgresql.cnpg.io --timeout=30s");
+        output("k3s kubectl wait --for=condition=established crd/clusters.postgresql.cnpg.io --timeout=30s");
         kubectl("apply -f -", OBJECTS);
-        said("""
+        output("""
                 k3s kubectl patch clusters.postgresql.cnpg.io shop -n %s --subresource=status --type=merge -p \
                 '{"status":{"phase":"Switchover in progress","instances":2,"readyInstances":1,\
                 "currentPrimary":"shop-1","targetPrimary":"shop-2"}}'""".formatted(SPACE));
@@ -121,11 +121,12 @@ final class PostgresPodsOnClusterTest {
     @AfterAll
     static void delete() throws InterruptedException {
         ways.close();
-        said("k3s kubectl delete namespace --wait=false --ignore-not-found " + SPACE);
+        output("k3s kubectl delete namespace --wait=false --ignore-not-found " + SPACE);
         if (made) {
-            said("k3s kubectl delete crd --ignore-not-found clusters.postgresql.cnpg.io");
+            output("k3s kubectl delete crd --ignore-not-found clusters.postgresql.cnpg.io");
         }
-        said("k3s kubectl delete --ignore-not-found clusterrole/muster-look-pods clusterrolebinding/muster-look-pods");
+        output(
+                "k3s kubectl delete --ignore-not-found clusterrole/muster-look-pods clusterrolebinding/muster-look-pods");
         access.close();
     }
 
@@ -133,7 +134,7 @@ final class PostgresPodsOnClusterTest {
         return Objects.requireNonNull(System.getenv(variable), variable);
     }
 
-    private static String said(String script) throws InterruptedException {
+    private static String output(String script) throws InterruptedException {
         Shell.Result result = server.run(TestCommand.of(script), AMPLE);
         assertThat(result.ok()).as(script + "\n" + result.describe()).isTrue();
         return result.out();
@@ -141,7 +142,7 @@ final class PostgresPodsOnClusterTest {
 
     private static void kubectl(String arguments, String objects) throws InterruptedException {
         String text = Base64.getEncoder().encodeToString(objects.getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        said("echo %s | base64 -d | k3s kubectl %s".formatted(text, arguments));
+        output("echo %s | base64 -d | k3s kubectl %s".formatted(text, arguments));
     }
 
     private static PostgresGroup group(String name) {
@@ -188,7 +189,7 @@ final class PostgresPodsOnClusterTest {
             "get statefulsets.apps -n db",
             "list clusters.postgresql.cnpg.io -A"
         }) {
-            assertThat(said("k3s kubectl auth can-i %s --as system:serviceaccount:muster:muster-look".formatted(may))
+            assertThat(output("k3s kubectl auth can-i %s --as system:serviceaccount:muster:muster-look".formatted(may))
                             .strip())
                     .as(may)
                     .isEqualTo("yes");

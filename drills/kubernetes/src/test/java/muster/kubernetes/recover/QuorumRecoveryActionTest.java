@@ -15,7 +15,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,7 +135,7 @@ class QuorumRecoveryActionTest {
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
             assertThat(recovery.superseded(journal)).isFalse();
-            EtcdRecovery.Ending ending = recovery.run(journal, told());
+            EtcdRecovery.Ending ending = recovery.run(journal, reported());
             assertThat(ending.voters()).isEqualTo(3);
         }
         assertThat(nodes.straight).doesNotContain("reset n3").containsSubsequence("join n1", "join n2", "clear n3");
@@ -219,7 +219,7 @@ class QuorumRecoveryActionTest {
         assertThat(nodes.gated).isEmpty();
     }
 
-    private static EtcdRecovery.RecoveryListener told() {
+    private static EtcdRecovery.RecoveryListener reported() {
         return new EtcdRecovery.RecoveryListener() {
             @Override
             public void begins(PlannedStep step) {}
@@ -238,7 +238,7 @@ class QuorumRecoveryActionTest {
     }
 
     /** Three fake servers, two of which have no data until they have joined. The first argument of a command selects the response. */
-    private static final class Nodes implements ShellDoors {
+    private static final class Nodes implements ShellOnlyAccess {
 
         private final List<String> straight = Collections.synchronizedList(new ArrayList<>());
         private final List<String> gated = Collections.synchronizedList(new ArrayList<>());
@@ -279,10 +279,10 @@ class QuorumRecoveryActionTest {
             if (what.equals(fails) || what.equals(failsToo)) {
                 return new Shell.Result(1, "", "%s: %s fails".formatted(node, verb));
             }
-            return new Shell.Result(0, said(verb, node), "");
+            return new Shell.Result(0, reply(verb, node), "");
         }
 
-        private String said(String verb, String node) {
+        private String reply(String verb, String node) {
             return switch (verb) {
                 case "survey" -> account(node);
                 case "keys" -> "650 L3JlZ2lzdHJ5L2Vhcmx5\n720 L3JlZ2lzdHJ5L2xhdGU=\n";

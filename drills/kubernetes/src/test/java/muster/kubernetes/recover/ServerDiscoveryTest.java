@@ -11,7 +11,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ServerDiscoveryTest {
     private final Map<String, String> facts = new HashMap<>();
 
     /** A server without an entry cannot be reached. Only the second query has an argument: the data directory. */
-    private final ShellDoors access = node -> (command, limit) -> {
+    private final ShellOnlyAccess access = node -> (command, limit) -> {
         String text = (command.describe().isEmpty() ? surveys : facts).get(node);
         if (text == null) {
             throw new ClusterException(ErrorMessage.of("test", "%s cannot be reached by ssh", node));

@@ -3,7 +3,7 @@ package muster.kubernetes.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import muster.kubernetes.site.CurledScript.Said;
+import muster.kubernetes.site.CurledScript.ScriptResult;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,18 +34,18 @@ class CloudNativePgScriptTest {
         script.answers("https://10.42.1.7:8000/pg/status", status(true));
         script.answers("https://10.42.2.7:8000/pg/status", status(false));
         assertThat(script.run("leads pg-1 https://10.42.1.7:8000"))
-                .isEqualTo(new Said(0, "pg-1 says that it is the primary\n"));
+                .isEqualTo(new ScriptResult(0, "pg-1 says that it is the primary\n"));
         assertThat(script.run("leads pg-2 https://10.42.2.7:8000"))
-                .isEqualTo(new Said(1, "pg-2: asked for its role, its instance manager says: standby\n"));
+                .isEqualTo(new ScriptResult(1, "pg-2: asked for its role, its instance manager says: standby\n"));
         assertThat(script.run("leads pg-3 https://10.42.3.7:8000"))
-                .isEqualTo(new Said(1, "pg-3: asked for its role, its instance manager says: not told\n"));
+                .isEqualTo(new ScriptResult(1, "pg-3: asked for its role, its instance manager says: not told\n"));
     }
 
     @Test
     void moved_requiresCandidateAsOnlyPrimary() throws Exception {
         script.answers("https://10.42.2.7:8000/pg/status", status(true));
         assertThat(script.run("moved " + BOTH))
-                .isEqualTo(new Said(
+                .isEqualTo(new ScriptResult(
                         0,
                         "asked for their roles, the instance manager of pg-2 says primary, that of pg-1 not told\n"));
         assertThat(script.run("moved pg-2 https://10.42.2.7:8000 pg-1 https://10.42.1.7:8000")
@@ -59,8 +59,8 @@ class CloudNativePgScriptTest {
     @Test
     void deletedPod_needsNoRecovery() throws Exception {
         assertThat(script.run("return no-such-uid pg-1 https://10.42.1.7:8000"))
-                .isEqualTo(
-                        new Said(0, "pg-1: the pod no-such-uid is gone from this node: its manager makes another\n"));
+                .isEqualTo(new ScriptResult(
+                        0, "pg-1: the pod no-such-uid is gone from this node: its manager makes another\n"));
         assertThat(script.run("serves no-such-uid pg-1 https://10.42.1.7:8000").exit())
                 .isZero();
     }

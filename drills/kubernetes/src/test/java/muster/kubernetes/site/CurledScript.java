@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class CurledScript {
 
     /** The output and the exit code. */
-    record Said(int exit, String words) {}
+    record ScriptResult(int exit, String words) {}
 
     private final Path folder;
     private final String name;
@@ -42,7 +42,7 @@ final class CurledScript {
         return Files.readString(folder.resolve("asked"));
     }
 
-    Said run(String text) throws IOException, InterruptedException {
+    ScriptResult run(String text) throws IOException, InterruptedException {
         Path curl = Files.writeString(
                 folder.resolve("curl"),
                 "#!/bin/sh\nprintf '%%s\\n' \"$*\" >>'%s'\ncase $* in\n%s\n    *) exit 7 ;;\nesac\n"
@@ -57,6 +57,6 @@ final class CurledScript {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        return new Said(process.exitValue(), output);
+        return new ScriptResult(process.exitValue(), output);
     }
 }

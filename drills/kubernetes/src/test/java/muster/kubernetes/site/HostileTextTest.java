@@ -19,7 +19,7 @@ import muster.engine.history.Timers;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.doctor.NodeCheckup;
 import muster.kubernetes.hosts.HostSurvey;
 import muster.kubernetes.pods.PodSet;
@@ -75,7 +75,7 @@ class HostileTextTest {
                     unit(),
                     servers,
                     new Timers(Duration.ofMillis(500), Duration.ofSeconds(5)),
-                    (ShellDoors) this::shell,
+                    (ShellOnlyAccess) this::shell,
                     FaultPolicy.inspecting(),
                     ManualStep.unattended(),
                     folder);
@@ -113,7 +113,7 @@ class HostileTextTest {
                     List.of());
             List<String> done = new ArrayList<>();
             try (RecoveryJournal journal = RecoveryJournal.begin(folder.resolve(begun.id() + text.length()), begun)) {
-                new EtcdRecovery((ShellDoors) this::shell).run(journal, new EtcdRecovery.RecoveryListener() {
+                new EtcdRecovery((ShellOnlyAccess) this::shell).run(journal, new EtcdRecovery.RecoveryListener() {
                     @Override
                     public void begins(PlannedStep step) {}
 
@@ -158,14 +158,14 @@ class HostileTextTest {
                     List.of(
                             new PodServer(pod("pg-0", "n1", text), client, client),
                             new PodServer(pod("pg-1", "n2", text), client, client)),
-                    (ShellDoors) this::shell,
+                    (ShellOnlyAccess) this::shell,
                     FaultPolicy.inspecting(),
                     Duration.ofMillis(1));
         }
 
         @Override
         protected List<Question> questions(String text) {
-            PodExec entrance = new PodExec((ShellDoors) this::shell);
+            PodExec entrance = new PodExec((ShellOnlyAccess) this::shell);
             ServerPod pod = pod("pg-0", "n1", text);
             return List.of(
                     new Question("survey", () -> entrance.survey(pod)),
@@ -193,7 +193,7 @@ class HostileTextTest {
                             identity(text, Stream.of("n1" + text, "n2" + text)), List.of(), new PodSet("db", "pg")),
                     new ManagedSite.ManagedInstance(
                             manager(), resolve(text), List.of(server("pg-0", "n1", text), server("pg-1", "n2", text))),
-                    (ShellDoors) this::shell,
+                    (ShellOnlyAccess) this::shell,
                     FaultPolicy.inspecting(),
                     Duration.ofMillis(1));
         }

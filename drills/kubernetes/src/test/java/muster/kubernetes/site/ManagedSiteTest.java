@@ -16,7 +16,7 @@ import muster.engine.history.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.postgres.ManagedPod;
 import muster.kubernetes.postgres.PostgresManager;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests sites managed by Patroni or CloudNativePG: the only supported fault is a switchover, all others are refused. */
 class ManagedSiteTest {
 
-    private static final ShellDoors DOORS = node -> {
+    private static final ShellOnlyAccess DOORS = node -> {
         throw new AssertionError("nothing is asked of " + node);
     };
 
@@ -93,14 +93,14 @@ class ManagedSiteTest {
                 FaultPolicy.inspecting(),
                 Duration.ofMillis(2));
         List<Member> members = theirs.members();
-        ResolvedFault lever = new ResolvedFault.Switchover(members.getFirst(), members.subList(1, 2));
-        FaultScripts scripts = theirs.scripts(lever);
+        ResolvedFault resolvedFault = new ResolvedFault.Switchover(members.getFirst(), members.subList(1, 2));
+        FaultScripts scripts = theirs.scripts(resolvedFault);
         assertThat(scripts.inject().text()).endsWith("/cnpg.sh leads pg-1 https://10.42.1.7:8000");
         assertThat(scripts.verifyInjected().text())
                 .endsWith("/cnpg.sh moved pg-1 https://10.42.1.7:8000 pg-2 https://10.42.2.7:8000");
         assertThat(scripts.recover().text()).endsWith("/cnpg.sh return uid-1 pg-1 https://10.42.1.7:8000");
         assertThat(scripts.verifyRecovered().text()).endsWith("/cnpg.sh serves uid-1 pg-1 https://10.42.1.7:8000");
-        assertThat(theirs.order(lever)).isPresent();
+        assertThat(theirs.order(resolvedFault)).isPresent();
         assertThat(theirs.order(new ResolvedFault.Kill(members.getFirst()))).isEmpty();
         assertThatThrownBy(() -> theirs.scripts(new ResolvedFault.Kill(members.getFirst())))
                 .isInstanceOfSatisfying(

@@ -3,7 +3,7 @@ package muster.kubernetes.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import muster.kubernetes.site.CurledScript.Said;
+import muster.kubernetes.site.CurledScript.ScriptResult;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ class PatroniScriptTest {
     void switchover_sendsPrimaryAndCandidate() throws Exception {
         script.answers("http://10.42.1.7:8008/switchover", "Successfully switched over to \"pg-1\"\\n200");
         assertThat(script.run("switchover " + BOTH))
-                .isEqualTo(new Said(0, "pg-0: its Patroni says: Successfully switched over to \"pg-1\"\n"));
+                .isEqualTo(new ScriptResult(0, "pg-0: its Patroni says: Successfully switched over to \"pg-1\"\n"));
         assertThat(script.asked())
                 .contains("-d {\"leader\": \"pg-0\", \"candidate\": \"pg-1\"} http://10.42.1.7:8008/switchover");
     }
@@ -36,22 +36,23 @@ class PatroniScriptTest {
     void refusedSwitchover_reportsPatronisMessage() throws Exception {
         script.answers("http://10.42.1.7:8008/switchover", "leader name does not match\\n412");
         assertThat(script.run("switchover " + BOTH))
-                .isEqualTo(new Said(1, "pg-0: its Patroni refuses with HTTP 412: leader name does not match\n"));
+                .isEqualTo(
+                        new ScriptResult(1, "pg-0: its Patroni refuses with HTTP 412: leader name does not match\n"));
     }
 
     @Test
     void missingPassword_isReportedWithItsSetting() throws Exception {
         script.answers("http://10.42.1.7:8008/switchover", "no auth header received\\n401");
-        Said said = script.run("switchover " + BOTH);
-        assertThat(said.exit()).isEqualTo(1);
-        assertThat(said.words()).contains("HTTP 401: no auth header received", "restapi.authentication");
+        ScriptResult output = script.run("switchover " + BOTH);
+        assertThat(output.exit()).isEqualTo(1);
+        assertThat(output.words()).contains("HTTP 401: no auth header received", "restapi.authentication");
     }
 
     @Test
     void unreachablePatroni_isReported() throws Exception {
-        Said said = script.run("switchover " + BOTH);
-        assertThat(said.exit()).isEqualTo(1);
-        assertThat(said.words()).startsWith("pg-0: its Patroni does not answer");
+        ScriptResult output = script.run("switchover " + BOTH);
+        assertThat(output.exit()).isEqualTo(1);
+        assertThat(output.words()).startsWith("pg-0: its Patroni does not answer");
     }
 
     @Test
@@ -59,7 +60,7 @@ class PatroniScriptTest {
         script.answers("http://10.42.1.7:8008/primary", "503");
         script.answers("http://10.42.2.7:8008/primary", "200");
         assertThat(script.run("moved " + BOTH))
-                .isEqualTo(new Said(
+                .isEqualTo(new ScriptResult(
                         0, "asked whether it is the primary, the Patroni of pg-1 answers 200, that of pg-0 503\n"));
         assertThat(script.run("moved pg-1 http://10.42.2.7:8008 pg-0 http://10.42.1.7:8008")
                         .exit())
@@ -70,8 +71,8 @@ class PatroniScriptTest {
     @Test
     void deletedPod_needsNoRecovery() throws Exception {
         assertThat(script.run("return no-such-uid pg-0 http://10.42.1.7:8008"))
-                .isEqualTo(
-                        new Said(0, "pg-0: the pod no-such-uid is gone from this node: its manager makes another\n"));
+                .isEqualTo(new ScriptResult(
+                        0, "pg-0: the pod no-such-uid is gone from this node: its manager makes another\n"));
         assertThat(script.run("serves no-such-uid pg-0 http://10.42.1.7:8008").exit())
                 .isZero();
     }

@@ -61,7 +61,7 @@ final class PodRightsTest {
         ManifestFiles manifests = new ManifestFiles(server);
         manifests.applyAll();
         manifests.forget();
-        String[] pod = said(
+        String[] pod = output(
                         server,
                         ShellCommand.script(
                                 "k3s kubectl get pod postgres-0 -n muster-postgres -o jsonpath='{.spec.nodeName} {.metadata.uid}'"))
@@ -80,7 +80,7 @@ final class PodRightsTest {
         access.close();
     }
 
-    private static String said(Shell shell, ShellCommand script) throws InterruptedException {
+    private static String output(Shell shell, ShellCommand script) throws InterruptedException {
         Shell.Result result = shell.run(script, AMPLE);
         assertThat(result.ok())
                 .as("%s%n%s%s", script, result.out(), result.err())
@@ -95,7 +95,7 @@ final class PodRightsTest {
     /** The rejoin script waits for a lock on the data. This test holds the lock until it has read the privileges. */
     @Test
     void startedProcess_hasPrivilegesOfTheMainProcess() throws InterruptedException {
-        String both = said(
+        String both = output(
                 node,
                 ShellCommand.script(RIGHTS + """
                 exec 9<"/proc/$first/root/data"
@@ -131,7 +131,7 @@ final class PodRightsTest {
 
     @Test
     void rootContainer_isRefused() throws InterruptedException {
-        said(server, ShellCommand.script("""
+        output(server, ShellCommand.script("""
                 k3s kubectl create namespace "$1"
                 k3s kubectl apply -f - <<END
                 apiVersion: v1
@@ -149,7 +149,7 @@ final class PodRightsTest {
                 END
                 k3s kubectl wait --for=condition=ready pod/postgres-0 -n "$1" --timeout=60s
                 """, SPACE));
-        String root = said(
+        String root = output(
                 server,
                 ShellCommand.script("k3s kubectl get pod postgres-0 -n \"$1\" -o jsonpath='{.metadata.uid}'", SPACE));
 

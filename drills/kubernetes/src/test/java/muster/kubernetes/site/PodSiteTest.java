@@ -157,12 +157,12 @@ class PodSiteTest {
                                 "a refused connection shows as one that breaks off"));
     }
 
-    private void refused(ResolvedFault lever, String why) {
-        refused(site, lever, why);
+    private void refused(ResolvedFault resolvedFault, String why) {
+        refused(site, resolvedFault, why);
     }
 
-    private static void refused(PodSite where, ResolvedFault lever, String why) {
-        assertThatThrownBy(() -> where.scripts(lever))
+    private static void refused(PodSite where, ResolvedFault resolvedFault, String why) {
+        assertThatThrownBy(() -> where.scripts(resolvedFault))
                 .isInstanceOf(UserException.class)
                 .hasMessageContaining(why);
     }
@@ -174,7 +174,7 @@ class PodSiteTest {
                         voters.stream().map(PodSiteTest::voter).toList(),
                         PodSet.USUAL),
                 Arrays.stream(pods).map(PodSiteTest::server).toList(),
-                new Doors(),
+                new FakeAccess(),
                 (node, fault) -> broken.add(fault + " on " + node),
                 Duration.ofNanos(1_250_000));
     }
@@ -190,7 +190,7 @@ class PodSiteTest {
     }
 
     /** Node access with which every script succeeds. */
-    private final class Doors implements NodeAccess {
+    private final class FakeAccess implements NodeAccess {
         @Override
         public Shell shell(String node) {
             return (command, deadline) -> {

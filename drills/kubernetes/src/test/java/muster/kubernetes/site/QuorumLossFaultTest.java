@@ -14,7 +14,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import org.junit.jupiter.api.Test;
 
 /** Tests on which sites disk loss and quorum recovery are allowed, and which scripts they run. */
@@ -33,7 +33,7 @@ class QuorumLossFaultTest {
                 ServerUnit.K3S,
                 servers,
                 null,
-                new Doors(throughApi),
+                new FakeAccess(throughApi),
                 policy,
                 ManualStep.unattended(),
                 Path.of("recoveries"));
@@ -107,7 +107,7 @@ class QuorumLossFaultTest {
                 .hasMessage("n3 may not be broken by lose-disk");
     }
 
-    private record Doors(boolean throughApi) implements ShellDoors {
+    private record FakeAccess(boolean throughApi) implements ShellOnlyAccess {
         @Override
         public Shell shell(String node) {
             return (script, limit) -> new Shell.Result(0, "", "");

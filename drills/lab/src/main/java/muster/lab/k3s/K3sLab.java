@@ -76,11 +76,11 @@ public final class K3sLab {
             }
             clear(folder);
             DiskSpaceCheck.require(path, order);
-            return new Started(raise(folder, order, progress), false);
+            return new Started(startLab(folder, order, progress), false);
         }
     }
 
-    private static K3sLab raise(K3sFolder folder, K3sLabSpec order, Consumer<String> progress)
+    private static K3sLab startLab(K3sFolder folder, K3sLabSpec order, Consumer<String> progress)
             throws InterruptedException {
         Subnet subnet = Subnet.pick(folder.path());
         List<K3sServer> servers = subnet.servers(order.servers());

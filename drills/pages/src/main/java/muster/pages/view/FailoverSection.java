@@ -106,8 +106,9 @@ final class FailoverSection {
         blocks.add(new PageBlock.Paragraph("%s after the run began; %s %d at the beginning, %d at the end."
                 .formatted(
                         elections.elections() == 1
-                                ? "One new %s was agreed on".formatted(terms.leader())
-                                : "%s new ones were agreed on".formatted(Quantities.grouped(elections.elections())),
+                                ? "The %s changed once".formatted(terms.leader())
+                                : "The %s changed %s times"
+                                        .formatted(terms.leader(), Quantities.grouped(elections.elections())),
                         terms.term(),
                         elections.firstTerm(),
                         elections.lastTerm())));

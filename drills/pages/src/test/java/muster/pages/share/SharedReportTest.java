@@ -47,8 +47,8 @@ class SharedReportTest {
             for (JournalEntry entry : evidence.journal()) {
                 journal.add(Codec.write(entry));
             }
-            for (StatusSample sighting : evidence.statusSamples()) {
-                views.add(Codec.write(sighting));
+            for (StatusSample statusSample : evidence.statusSamples()) {
+                views.add(Codec.write(statusSample));
             }
             for (Operation op : evidence.ops()) {
                 history.sending(op);

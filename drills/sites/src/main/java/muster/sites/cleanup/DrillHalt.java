@@ -51,7 +51,7 @@ public final class DrillHalt {
      * @throws InterruptedException if this thread is interrupted
      */
     public boolean perform(String command) throws InterruptedException {
-        new HaltFlag(context.state()).raise(why);
+        new HaltFlag(context.state()).set(why);
         long giveUp = System.nanoTime() + LIMIT.toNanos();
         boolean clean = haltNodes(giveUp);
         Optional<String> runs = awaitDrill(giveUp);

@@ -19,7 +19,7 @@ public final class Preflight {
      * @throws UserException if drills are halted, if another drill is running, or if an earlier one left something open
      */
     public static void require(SiteContext context) {
-        new HaltFlag(context.state()).refuseIfRaised();
+        new HaltFlag(context.state()).refuseIfSet();
         // Check this first, because the open faults of a running drill are not leftovers.
         StateLock.heldBy(context.state()).ifPresent(holder -> {
             throw new UserException(

@@ -24,7 +24,7 @@ import muster.engine.fault.ProcessKill;
 import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.FaultPolicy;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;
@@ -84,7 +84,7 @@ final class HostPostgresFaultsTest {
                 .toList();
         ServerSite.Identity identity = new ServerSite.Identity(
                 "prod", "cluster", hosts.stream().map(TestHost::name).toList());
-        ShellDoors access = node -> (command, deadline) -> run(new Member(node, node, URI.create("x:/")), command);
+        ShellOnlyAccess access = node -> (command, deadline) -> run(new Member(node, node, URI.create("x:/")), command);
         PostgresFaultHosts preparation = new PostgresFaultHosts(
                 failover(),
                 "prod",

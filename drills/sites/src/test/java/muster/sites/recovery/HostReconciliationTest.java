@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.history.Member;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;
 import muster.kubernetes.site.ServerSite;
@@ -81,7 +81,7 @@ final class HostReconciliationTest {
                         .map(host -> new PostgresHost(
                                 new SiteServer(host.name(), host.place().address(), host.client(), ""), null))
                         .toList(),
-                (ShellDoors) node -> (command, deadline) -> host(node).run(command, deadline),
+                (ShellOnlyAccess) node -> (command, deadline) -> host(node).run(command, deadline),
                 HostPostgresSite.DrillSettings.NONE);
         Map<Member, PlainHosts.Server> places = new LinkedHashMap<>();
         site.members().forEach(member -> places.put(member, host(member.name()).place()));

@@ -10,7 +10,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.ClusterException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.pods.ServerPod;
 import muster.kubernetes.site.PodServer;
@@ -29,7 +29,7 @@ final class LosingServerNodeTest {
             new PodSite.PodPlace(
                     new ServerSite.Identity("home", "cluster", List.of("n1", "n2", "n3")), List.of(), PodSet.USUAL),
             List.of(server(0), server(1), server(2)),
-            (ShellDoors) node -> LosingServerNodeTest::run,
+            (ShellOnlyAccess) node -> LosingServerNodeTest::run,
             (node, fault) -> {},
             Duration.ofMillis(1));
 

@@ -16,7 +16,7 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.ClusterException;
 import muster.engine.history.UserException;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;
 import muster.kubernetes.site.ServerSite;
@@ -70,7 +70,7 @@ final class PodReconciliationTest {
                 pods.stream()
                         .map(pod -> new PostgresHost(new SiteServer(pod.name(), pod.address(), pod.client(), ""), null))
                         .toList(),
-                (ShellDoors) node -> (command, deadline) -> {
+                (ShellOnlyAccess) node -> (command, deadline) -> {
                     before.accept(command.text());
                     return pods.stream()
                             .filter(pod -> pod.name().equals(node))

@@ -15,7 +15,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.history.StateFolder;
 import muster.engine.history.UserException;
 import muster.kubernetes.Kubeconfig;
-import muster.kubernetes.ShellDoors;
+import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.status.KnownNode;
 import muster.sites.K3sCluster;
@@ -37,7 +37,7 @@ class RecoverableSiteTest {
     private final Map<String, String> facts = new HashMap<>();
 
     /** Only the query for a server's cluster has an argument. */
-    private final ShellDoors access = node -> (command, limit) ->
+    private final ShellOnlyAccess access = node -> (command, limit) ->
             new Shell.Result(0, (command.describe().isEmpty() ? surveys : facts).getOrDefault(node, ""), "");
 
     /** Two of three servers have lost their data. */

@@ -24,9 +24,9 @@ class RunTimelineTest {
 
     @Test
     void leaderKill_isShownFromFaultToRecovery() {
-        List<String> told = texts(RunTimeline.of(SampleEvidence.leaderKill(), List.of()));
+        List<String> reported = texts(RunTimeline.of(SampleEvidence.leaderKill(), List.of()));
 
-        assertThat(told)
+        assertThat(reported)
                 .containsSubsequence(
                         "m2: leads in term 4",
                         "muster: step 2 (inject): kill m2, the leader, for 15 s",
@@ -36,7 +36,7 @@ class RunTimelineTest {
                         "m2: kill recovered",
                         "muster: full redundancy: 3 of 3 voters, nothing behind",
                         "muster: run ends");
-        assertThat(told).anyMatch(text -> text.contains(": first acknowledged write after 1.0"));
+        assertThat(reported).anyMatch(text -> text.contains(": first acknowledged write after 1.0"));
     }
 
     /** Two logs with a known clock difference of an hour. */

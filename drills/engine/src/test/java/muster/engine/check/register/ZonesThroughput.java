@@ -30,7 +30,7 @@ final class ZonesThroughput {
 
     /** Each operation takes effect in the middle of its interval. */
     private static List<Operation> history(SplittableRandom random) {
-        @Nullable String[] standing = new @Nullable String[REGISTERS];
+        @Nullable String[] sample = new @Nullable String[REGISTERS];
         List<Operation> ops = new ArrayList<>(CALLS);
         for (int id = 0; id < CALLS; id++) {
             int register = random.nextInt(REGISTERS);
@@ -38,18 +38,18 @@ final class ZonesThroughput {
             long half = random.nextLong(1, 190) * 500;
             int dice = random.nextInt(100);
             boolean reads = dice < 50;
-            boolean swaps = dice < 60 && standing[register] != null;
+            boolean swaps = dice < 60 && sample[register] != null;
             boolean unknown = dice >= 98;
             Operation.Kind kind =
                     reads ? Operation.Kind.READ : swaps ? Operation.Kind.COMPARE_AND_SET : Operation.Kind.WRITE;
             @Nullable String argument = reads ? null : "v" + id;
-            @Nullable String expected = kind == Operation.Kind.COMPARE_AND_SET ? standing[register] : null;
+            @Nullable String expected = kind == Operation.Kind.COMPARE_AND_SET ? sample[register] : null;
             if (!reads && (!unknown || random.nextBoolean())) {
-                standing[register] = argument;
+                sample[register] = argument;
             }
             Outcome outcome = unknown
                     ? new Outcome.Unknown("no answer")
-                    : new Outcome.Acked(standing[register], new LogPosition("m1", 1, id));
+                    : new Outcome.Acked(sample[register], new LogPosition("m1", 1, id));
             ops.add(new Operation(
                     id,
                     id % 200,

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.ElementAccounting;
-import muster.engine.check.Told;
+import muster.engine.check.HistoryBuilder;
 import muster.engine.check.Verdict;
 import muster.engine.check.register.ObservedValues;
 import muster.engine.check.register.Staleness;
@@ -96,7 +96,7 @@ class MixedHistoriesTest {
     }
 
     private static List<Operation> history(SplittableRandom random) {
-        Told told = new Told();
+        HistoryBuilder told = new HistoryBuilder();
         int size = random.nextInt(6, 15);
         Map<String, List<@Nullable String>> written = new HashMap<>();
         for (int i = 0; i < size; i++) {
@@ -109,7 +109,15 @@ class MixedHistoriesTest {
             String value = "v" + i;
             switch (random.nextInt(10)) {
                 case 0, 1, 2 ->
-                    told.add(client, Operation.Kind.WRITE, key, value, member, from, to, Told.acked(value, "p1"));
+                    told.add(
+                            client,
+                            Operation.Kind.WRITE,
+                            key,
+                            value,
+                            member,
+                            from,
+                            to,
+                            HistoryBuilder.acked(value, "p1"));
                 case 3 ->
                     told.add(
                             client,
@@ -129,7 +137,7 @@ class MixedHistoriesTest {
                             member,
                             from,
                             to,
-                            Told.acked(some(values, random), "p1"));
+                            HistoryBuilder.acked(some(values, random), "p1"));
                 default ->
                     told.add(
                             client,
@@ -139,7 +147,7 @@ class MixedHistoriesTest {
                             member,
                             from,
                             to,
-                            Told.acked(some(values, random), member));
+                            HistoryBuilder.acked(some(values, random), member));
             }
             if (told.list().getLast().mutates()) {
                 values.add(value);
@@ -165,7 +173,7 @@ class MixedHistoriesTest {
             SplittableRandom random = new SplittableRandom(SEED + i);
             int halved = random.nextInt(60);
             boolean shown = false;
-            Told told = new Told();
+            HistoryBuilder told = new HistoryBuilder();
             Map<String, Long> accounts = new HashMap<>();
             for (int op = 0; op < 40; op++) {
                 if (random.nextBoolean()) {
@@ -249,7 +257,7 @@ class MixedHistoriesTest {
     }
 
     private static List<Operation> elements(SplittableRandom random) {
-        Told told = new Told();
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 8; i++) {
             long from = random.nextLong(i, i + 4L);
             long to = from + random.nextLong(1, 4);
@@ -257,8 +265,9 @@ class MixedHistoriesTest {
             boolean inserted =
                     told.list().stream().anyMatch(op -> op.mutates() && op.key().equals(key));
             if (!inserted) {
-                Outcome outcome =
-                        random.nextInt(3) == 0 ? new Outcome.Unknown("no answer") : Told.acked("v" + key, "p1");
+                Outcome outcome = random.nextInt(3) == 0
+                        ? new Outcome.Unknown("no answer")
+                        : HistoryBuilder.acked("v" + key, "p1");
                 told.add(0, Operation.Kind.INSERT, key, "v" + key, "p1", from, to, outcome);
                 continue;
             }
@@ -270,7 +279,7 @@ class MixedHistoriesTest {
                     "p1",
                     from,
                     to,
-                    Told.acked(random.nextInt(3) == 0 ? null : "v" + key, "p1"));
+                    HistoryBuilder.acked(random.nextInt(3) == 0 ? null : "v" + key, "p1"));
         }
         return told.list();
     }

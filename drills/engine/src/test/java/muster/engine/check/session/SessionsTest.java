@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.check.Told;
+import muster.engine.check.HistoryBuilder;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import org.junit.jupiter.api.Test;
@@ -15,24 +15,24 @@ import org.junit.jupiter.api.Test;
 /** Each guarantee with a history that breaks only this one, and with histories that almost break it. */
 class SessionsTest {
 
-    private static GuaranteeResult kept(Told told, Guarantee guarantee) {
-        return Sessions.decide(told.list()).orElseThrow().stream()
+    private static GuaranteeResult kept(HistoryBuilder builder, Guarantee guarantee) {
+        return Sessions.decide(builder.list()).orElseThrow().stream()
                 .filter(kept -> kept.guarantee() == guarantee)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static Set<Guarantee> broken(Told told) {
-        return Sessions.decide(told.list()).orElseThrow().stream()
+    private static Set<Guarantee> broken(HistoryBuilder builder) {
+        return Sessions.decide(builder.list()).orElseThrow().stream()
                 .filter(kept -> kept.broken() > 0)
                 .map(GuaranteeResult::guarantee)
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Guarantee.class)));
     }
 
-    private static void breaks(Told told, Guarantee guarantee, String sentence, long... witness) {
-        assertThat(broken(told)).containsExactly(guarantee);
+    private static void breaks(HistoryBuilder builder, Guarantee guarantee, String sentence, long... witness) {
+        assertThat(broken(builder)).containsExactly(guarantee);
         GuaranteeResult.Violation breach =
-                Objects.requireNonNull(kept(told, guarantee).first());
+                Objects.requireNonNull(kept(builder, guarantee).first());
         assertThat(breach.sentence()).isEqualTo(sentence);
         assertThat(breach.witness())
                 .extracting(Operation::id)
@@ -42,14 +42,17 @@ class SessionsTest {
     @Test
     void laggingStandby_breaksReadYourWrites() {
         breaks(
-                new Told().write(1, "k", "a", 0).write(2, "k", "b", 10).read(2, "k", "a", "p2", 20),
+                new HistoryBuilder()
+                        .write(1, "k", "a", 0)
+                        .write(2, "k", "b", 10)
+                        .read(2, "k", "a", "p2", 20),
                 Guarantee.READ_YOUR_WRITES,
                 "Client 2 read a of k from p2 9.0 ms after its own write of b was acknowledged, which is newer.",
                 0,
                 1,
                 2);
         breaks(
-                new Told().write(2, "k", "b", 10).read(2, "k", null, "p2", 20),
+                new HistoryBuilder().write(2, "k", "b", 10).read(2, "k", null, "p2", 20),
                 Guarantee.READ_YOUR_WRITES,
                 "Client 2 read nothing of k from p2 9.0 ms after its own write of b was acknowledged, which is newer.",
                 0,
@@ -58,9 +61,9 @@ class SessionsTest {
 
     @Test
     void foreignOrUnansweredWrite_mayBeMissing() {
-        assertThat(broken(new Told().write(1, "k", "b", 10).read(2, "k", null, "p2", 20)))
+        assertThat(broken(new HistoryBuilder().write(1, "k", "b", 10).read(2, "k", null, "p2", 20)))
                 .isEmpty();
-        assertThat(broken(new Told()
+        assertThat(broken(new HistoryBuilder()
                         .add(2, Operation.Kind.WRITE, "k", "b", "p1", 10, 11, new Outcome.Unknown("no answer"))
                         .read(2, "k", null, "p2", 20)))
                 .isEmpty();
@@ -68,25 +71,26 @@ class SessionsTest {
 
     @Test
     void readSentBeforeWriteReturned_mayMissIt() {
-        Told told = new Told().add(2, Operation.Kind.WRITE, "k", "b", "p1", 10, 30, Told.acked("b", "p1"));
-        assertThat(broken(told.read(2, "k", null, "p2", 20))).isEmpty();
-        assertThat(kept(told, Guarantee.READ_YOUR_WRITES).judged()).isZero();
+        HistoryBuilder builder = new HistoryBuilder()
+                .add(2, Operation.Kind.WRITE, "k", "b", "p1", 10, 30, HistoryBuilder.acked("b", "p1"));
+        assertThat(broken(builder.read(2, "k", null, "p2", 20))).isEmpty();
+        assertThat(kept(builder, Guarantee.READ_YOUR_WRITES).judged()).isZero();
     }
 
     @Test
     void concurrentWrites_mayBeReadInEitherOrder() {
-        Told told = new Told()
-                .add(1, Operation.Kind.WRITE, "k", "a", "p1", 0, 20, Told.acked("a", "p1"))
+        HistoryBuilder builder = new HistoryBuilder()
+                .add(1, Operation.Kind.WRITE, "k", "a", "p1", 0, 20, HistoryBuilder.acked("a", "p1"))
                 .write(2, "k", "b", 10)
                 .read(2, "k", "a", "p2", 30);
-        assertThat(broken(told)).isEmpty();
-        assertThat(kept(told, Guarantee.READ_YOUR_WRITES).judged()).isOne();
+        assertThat(broken(builder)).isEmpty();
+        assertThat(kept(builder, Guarantee.READ_YOUR_WRITES).judged()).isOne();
     }
 
     @Test
     void olderReadAtStandby_breaksMonotonicReads() {
         breaks(
-                new Told()
+                new HistoryBuilder()
                         .write(1, "k", "a", 0)
                         .write(1, "k", "b", 10)
                         .read(2, "k", "b", 20)
@@ -102,7 +106,7 @@ class SessionsTest {
     @Test
     void missingEarlierWrite_breaksMonotonicWrites() {
         breaks(
-                new Told()
+                new HistoryBuilder()
                         .write(1, "x", "a", 0)
                         .write(1, "y", "b", 10)
                         .read(2, "y", "b", "p2", 20)
@@ -119,7 +123,7 @@ class SessionsTest {
     @Test
     void missingValueReadByWriter_breaksWritesFollowReads() {
         breaks(
-                new Told()
+                new HistoryBuilder()
                         .write(1, "x", "a", 0)
                         .read(4, "x", "a", 5)
                         .write(4, "y", "b", 10)
@@ -136,7 +140,7 @@ class SessionsTest {
 
     @Test
     void differentServer_mayMissEarlierWrite() {
-        assertThat(broken(new Told()
+        assertThat(broken(new HistoryBuilder()
                         .write(1, "x", "a", 0)
                         .write(1, "y", "b", 10)
                         .read(2, "y", "b", "p2", 20)
@@ -146,8 +150,10 @@ class SessionsTest {
 
     @Test
     void valueWrittenTwice_isNotJudged() {
-        assertThat(Sessions.decide(
-                        new Told().write(1, "x", "a", 0).write(1, "x", "a", 10).list()))
+        assertThat(Sessions.decide(new HistoryBuilder()
+                        .write(1, "x", "a", 0)
+                        .write(1, "x", "a", 10)
+                        .list()))
                 .isEmpty();
     }
 }

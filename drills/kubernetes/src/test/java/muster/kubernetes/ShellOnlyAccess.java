@@ -1,7 +1,7 @@
 package muster.kubernetes;
 
 /** Node access for tests that need only a shell; ports cannot be forwarded. */
-public interface ShellDoors extends NodeAccess {
+public interface ShellOnlyAccess extends NodeAccess {
 
     @Override
     default int forward(String node, int port) {

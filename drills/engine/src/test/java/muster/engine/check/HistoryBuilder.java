@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Builds histories of several clients, registers and members. Each operation has its own process. Times are in milliseconds, and an
  * operation takes 1 ms unless its end is given.
  */
-public final class Told {
+public final class HistoryBuilder {
 
     private static final long MILLI = 1_000_000;
 
@@ -23,37 +23,37 @@ public final class Told {
     }
 
     /** Adds a write that the primary acknowledges. */
-    public Told write(int client, String key, String value, long at) {
+    public HistoryBuilder write(int client, String key, String value, long at) {
         return add(client, Operation.Kind.WRITE, key, value, "p1", at, at + 1, acked(value, "p1"));
     }
 
     /** Adds a local read at a member. */
-    public Told read(int client, String key, @Nullable String value, String member, long at) {
+    public HistoryBuilder read(int client, String key, @Nullable String value, String member, long at) {
         return add(client, Operation.Kind.LOCAL_READ, key, null, member, at, at + 1, acked(value, member));
     }
 
     /** Adds a read through the primary. */
-    public Told read(int client, String key, @Nullable String value, long at) {
+    public HistoryBuilder read(int client, String key, @Nullable String value, long at) {
         return add(client, Operation.Kind.READ, key, null, "p1", at, at + 1, acked(value, "p1"));
     }
 
     /** Adds an acknowledged insert. */
-    public Told insert(int client, String key, String value, long at) {
+    public HistoryBuilder insert(int client, String key, String value, long at) {
         return add(client, Operation.Kind.INSERT, key, value, "p1", at, at + 1, acked(value, "p1"));
     }
 
     /** Adds an acknowledged transfer. */
-    public Told transfer(String text, long at) {
+    public HistoryBuilder transfer(String text, long at) {
         return add(0, Operation.Kind.TRANSFER, "bank", text, "p1", at, at + 1, acked(text, "p1"));
     }
 
     /** Adds a local snapshot of the accounts at p2. */
-    public Told snapshot(@Nullable String text, long at) {
+    public HistoryBuilder snapshot(@Nullable String text, long at) {
         return add(1, Operation.Kind.LOCAL_SNAPSHOT, "bank", null, "p2", at, at + 1, acked(text, "p2"));
     }
 
     /** Adds an operation. */
-    public Told add(
+    public HistoryBuilder add(
             int client,
             Operation.Kind kind,
             String key,
