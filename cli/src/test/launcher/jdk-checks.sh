@@ -6,7 +6,8 @@ check "the words reach Java unchanged, quietly" all \
     'ended 0' silent 'java_saw "arg=drills"' 'java_saw "arg=a  b"' 'java_saw "arg=\$HOME"' 'java_saw "arg="' 'java_saw "arg=--x=*"'
 check "Java is told where Muster lives, and stays in the caller's folder" all \
     'java_saw "arg=-Dmuster.home=$tree"' 'java_saw "folder=$scratch"'
-check "a short command runs on the first compiler alone" java_saw "arg=-XX:TieredStopAtLevel=1"
+check "a short command runs on the first compiler alone" all 'java_saw "arg=@$tree/cli/launcher/jvm.options"' \
+    'grep -qx -e -XX:TieredStopAtLevel=1 "$tree/cli/launcher/jvm.options"'
 
 run "$tree/muster" --install status --no-install -- --install
 check "the launcher keeps its own options, and leaves what follows --" all \

@@ -107,7 +107,7 @@ public abstract class SiteContract {
     }
 
     @ParameterizedTest
-    @MethodSource("levers")
+    @MethodSource("faultsToTry")
     public void recoveryWithoutFault_changesNothing(FaultCase pull) throws InterruptedException {
         Member member = site().members().getFirst();
         FaultScripts scripts = scripts(pull, member);
@@ -123,7 +123,7 @@ public abstract class SiteContract {
     }
 
     @ParameterizedTest
-    @MethodSource("levers")
+    @MethodSource("faultsToTry")
     public void fault_lastsUntilRecovery(FaultCase pull) throws InterruptedException {
         Member member = site().members().getLast();
         FaultScripts scripts = scripts(pull, member);
@@ -141,7 +141,7 @@ public abstract class SiteContract {
     }
 
     @ParameterizedTest
-    @MethodSource("levers")
+    @MethodSource("faultsToTry")
     public void fault_doesNotAffectOtherMembers(FaultCase pull) throws InterruptedException {
         Member member = site().members().getFirst();
         run(member, scripts(pull, member).inject());
