@@ -14,6 +14,16 @@ if ! [ -e /usr/sbin/etcd ] && ! [ -e /sbin/etcd ]; then
     check "an ordinary user gets the line to type, exit 3" all 'ended 3' 'on_stderr "sudo apt-get install etcd-server$"'
     without_etcd run etcd-leader-kil
     check "a misspelt drill is reported before any package" all 'ended 64' '! on_stderr apt-get'
+    for word in --help --version drills 'run --help'; do
+        # shellcheck disable=SC2086 # the words are to be split
+        without_etcd $word
+        check "$word does not need etcd" all 'ended 0' '! on_stderr etcd-server'
+    done
+    for word in report status 'history exam'; do
+        # shellcheck disable=SC2086 # the words are to be split
+        without_etcd $word
+        check "$word reports what it lacks, which is not etcd" all 'on_stderr next:' '! on_stderr etcd-server'
+    done
     without_etcd observe --store postgres --for 1s
     check "a lab of PostgreSQL does not need etcd" all '[ "$code" -le 2 ]' '! on_stderr apt-get'
 else
