@@ -42,8 +42,8 @@ begin() {
     java=$!
 }
 
-# tell WHAT OUTCOME DETAIL: prints a result and appends it to the results file.
-tell() {
+# report_result WHAT OUTCOME DETAIL: prints a result and appends it to the results file.
+report_result() {
     printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$results"
     echo "$1: $2${3:+ ($3)}"
     case $2 in healed | reported | nothing | refused) ;; *) failed=1 ;; esac
@@ -115,7 +115,7 @@ cuts_part() {
         [ $((turn % 5)) != 3 ] || mode=deadline
         turn=$((turn + 1))
         cut_once "$fault" "$step" "$mode"
-        tell "$turn: killed after $step, $(echo "$fault" | tr -d '{}:'), $mode" "$outcome" "$detail"
+        report_result "$turn: killed after $step, $(echo "$fault" | tr -d '{}:'), $mode" "$outcome" "$detail"
     done
 }
 
@@ -124,7 +124,7 @@ reboot_part() {
     for fault in kill '{isolate: {from: peers}}' pause; do
         write_drill "$fault" follower 30s
         begin
-        await_event fault-bit || { tell "reboot in the middle of $fault" left "the drill ended: $(tail -n 3 "$folder/out" | tr '\n' ' ')" && continue; }
+        await_event fault-bit || { report_result "reboot in the middle of $fault" left "the drill ended: $(tail -n 3 "$folder/out" | tr '\n' ' ')" && continue; }
         hit=$(sed -n 's/.*"is":"fault-intended".*"node":"\([^"]*\)".*/\1/p' "$(journal)" | head -n 1)
         kill -KILL "$java"
         wait "$java" 2>/dev/null
@@ -134,7 +134,7 @@ reboot_part() {
         healthy_within 120 || { outcome=left && detail=$wrong; }
         [ "$outcome" = left ] || reported_and_healed
         [ "$outcome" != reported ] || outcome=healed
-        tell "reboot of $hit in the middle of $(echo "$fault" | tr -d '{}:')" "$outcome" "$detail"
+        report_result "reboot of $hit in the middle of $(echo "$fault" | tr -d '{}:')" "$outcome" "$detail"
     done
 }
 
@@ -142,7 +142,7 @@ reboot_part() {
 way_part() {
     write_drill kill follower 3s
     begin
-    await_event fault-bit || { tell 'way cut' left "the drill ended: $(tail -n 3 "$folder/out" | tr '\n' ' ')" && return; }
+    await_event fault-bit || { report_result 'way cut' left "the drill ended: $(tail -n 3 "$folder/out" | tr '\n' ' ')" && return; }
     hit=$(sed -n 's/.*"is":"fault-intended".*"node":"\([^"]*\)".*/\1/p' "$(journal)" | head -n 1)
     # Drops all SSH traffic to the node for 100 s, open connections included. Then the node removes the filter.
     on_node "$hit" "systemd-run --quiet --unit=way-cut sh -c 'nft \"add table inet way_cut; add chain inet way_cut in { type filter hook input priority -20 ; }; add rule inet way_cut in tcp dport 22 drop\"; sleep 100; nft delete table inet way_cut'"
@@ -153,7 +153,7 @@ way_part() {
     sleep 60
     healthy_within 120 || { outcome=left && detail=$wrong; }
     "$muster" heal >"$folder/heal" 2>&1 || { outcome=left && detail=$(tr '\n' ' ' <"$folder/heal"); }
-    tell "ssh to $hit cut in the middle of kill" "$outcome" "$detail"
+    report_result "ssh to $hit cut in the middle of kill" "$outcome" "$detail"
 }
 
 # Two operators with separate state directories start a drill at once: only the lock on the nodes can prevent a conflict.
@@ -176,7 +176,7 @@ race_part() {
             '3 3') outcome=refused ;;
         esac
         settle || :
-        tell "two operators at once, round $round" "$outcome" "$detail"
+        report_result "two operators at once, round $round" "$outcome" "$detail"
     done
 }
 

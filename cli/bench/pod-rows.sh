@@ -21,19 +21,19 @@ read_flags "loads lock results" "$@"
 begin_site rows
 "$muster" site allow drilled >/dev/null || exit 3
 
-# told SERVER SQL: runs a query on that server and prints the result.
-told() {
+# reported_rows SERVER SQL: runs a query on that server and prints the result.
+reported_rows() {
     in_pod "$1" sh -c "PGPASSFILE=/run/muster/pgpass psql -XAtqw -v ON_ERROR_STOP=1 -h $1.postgres -U muster -d muster -c \"$2\""
 }
 
 rows_of() {
-    told "$1" 'SELECT id, v FROM drilled ORDER BY id'
+    reported_rows "$1" 'SELECT id, v FROM drilled ORDER BY id'
 }
 
 # roles: sets primary and standby to the names of the pods with these roles.
 roles() {
     for each in $(pods); do
-        case $(in_pod "$each" sh /muster/server.sh well "$each" 2>&1) in
+        case $(in_pod "$each" sh /muster/server.sh is-healthy "$each" 2>&1) in
             *'the only primary'*) primary=$each ;;
             *'a standby that streams'*) standby=$each ;;
         esac
@@ -53,8 +53,8 @@ changes() {
     done
 }
 
-# truth: prints the rows that changed since the fork and that the rewind of the losing side discards, each with its kind of change.
-truth() {
+# expected_rows: prints the rows that changed since the fork and that the rewind of the losing side discards, each with its kind of change.
+expected_rows() {
     awk -F '|' '
         FILENAME ~ /fork$/ { fork[$1] = $2; keys[$1] = 1; next }
         FILENAME ~ /loser$/ { ours[$1] = $2; keys[$1] = 1; next }
@@ -74,18 +74,18 @@ truth() {
 }
 
 load() {
-    pods_well_within 60 || { tell left "$wrong" && return; }
+    pods_healthy_within 60 || { report_result left "$wrong" && return; }
     roles
-    told "$primary" 'SET client_min_messages = warning; DROP TABLE IF EXISTS drilled; CREATE TABLE drilled (id int PRIMARY KEY, v text);
-        INSERT INTO drilled SELECT id, id::text FROM generate_series(1, 200) id' || { tell left "$primary takes no table" && return; }
-    until [ "$(told "$standby" 'SELECT count(*) FROM drilled' 2>/dev/null)" = 200 ]; do sleep 0.2; done
+    reported_rows "$primary" 'SET client_min_messages = warning; DROP TABLE IF EXISTS drilled; CREATE TABLE drilled (id int PRIMARY KEY, v text);
+        INSERT INTO drilled SELECT id, id::text FROM generate_series(1, 200) id' || { report_result left "$primary takes no table" && return; }
+    until [ "$(reported_rows "$standby" 'SELECT count(*) FROM drilled' 2>/dev/null)" = 200 ]; do sleep 0.2; done
     rows_of "$primary" >"$folder/fork"
-    in_pod "$standby" sh /muster/server.sh promote "$standby" >/dev/null || { tell left "$standby is not promoted" && return; }
-    told "$primary" "$(changes "$primary")"
-    told "$standby" "$(changes "$standby")"
+    in_pod "$standby" sh /muster/server.sh promote "$standby" >/dev/null || { report_result left "$standby is not promoted" && return; }
+    reported_rows "$primary" "$(changes "$primary")"
+    reported_rows "$standby" "$(changes "$standby")"
     rows_of "$primary" >"$folder/loser"
     rows_of "$standby" >"$folder/winner"
-    truth >"$folder/truth"
+    expected_rows >"$folder/truth"
     rm -rf "$MUSTER_STATE_HOME/reconciliations"
     "$muster" reconcile --site drilled --winner "$standby" --confirm "$primary" >"$folder/out" 2>&1 </dev/null
     code=$?
@@ -96,21 +96,21 @@ load() {
     copy=$(ls "$MUSTER_STATE_HOME/reconciliations")
     "$muster" reconcile --site drilled open "$copy" -- -XAtc 'SELECT id, v FROM drilled ORDER BY id' >"$folder/kept" 2>"$folder/open" </dev/null
     if [ "$code" != 0 ]; then
-        tell left "reconcile ended with $code: $(tail -n 3 "$folder/out" | tr '\n' ' ')"
+        report_result left "reconcile ended with $code: $(tail -n 3 "$folder/out" | tr '\n' ' ')"
     elif ! diff "$folder/truth" "$folder/named" >"$folder/diff"; then
-        tell differ "$(head -n 6 "$folder/diff" | tr '\n' ' ')"
+        report_result differ "$(head -n 6 "$folder/diff" | tr '\n' ' ')"
     elif ! cmp -s "$folder/winner" "$folder/after"; then
-        tell left "$primary does not show what $standby has"
+        report_result left "$primary does not show what $standby has"
     elif ! cmp -s "$folder/loser" "$folder/kept"; then
-        tell left "the kept copy of $primary does not show what it had: $(tail -n 1 "$folder/open")"
-    elif ! pods_well_within 60; then
-        tell left "$wrong"
+        report_result left "the kept copy of $primary does not show what it had: $(tail -n 1 "$folder/open")"
+    elif ! pods_healthy_within 60; then
+        report_result left "$wrong"
     else
-        tell same "$(wc -l <"$folder/truth") rows, $(grep -c both "$folder/truth") of them changed on both sides"
+        report_result same "$(wc -l <"$folder/truth") rows, $(grep -c both "$folder/truth") of them changed on both sides"
     fi
 }
 
-tell() {
+report_result() {
     line="load $turn of $loads: $1 ($2)"
     echo "$line" | tee -a "$results"
     [ "$1" = same ] || failed=1

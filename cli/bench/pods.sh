@@ -46,7 +46,7 @@ turn() {
     java=$!
     if ! await_event "$step"; then
         wait "$java" 2>/dev/null
-        tell uncut "ended with $? before: $(grep '^muster: ' "$folder/out" | head -n 1)"
+        report_result uncut "ended with $? before: $(grep '^muster: ' "$folder/out" | head -n 1)"
         return
     fi
     kill -KILL "$java"
@@ -54,13 +54,13 @@ turn() {
     # A command that was running on the node when Muster was killed still completes.
     sleep 1
     if [ "$mode" = deadline ]; then
-        pods_well_within 100 || { tell left "$wrong" && return; }
+        pods_healthy_within 100 || { report_result left "$wrong" && return; }
     fi
     acknowledged "${file%/*}" >"$folder/acknowledged"
     if [ "$mode" = next ] && [ -n "$(open_in_ledger)" ]; then
         # Looks for the rows before muster heal deletes the run's test data.
         "$muster" heal --dry-run >"$folder/heal" 2>&1
-        [ $? = 4 ] || { tell unreported "$(tr '\n' ' ' <"$folder/heal")" && return; }
+        [ $? = 4 ] || { report_result unreported "$(tr '\n' ' ' <"$folder/heal")" && return; }
     fi
     : >"$folder/missing"
     finding='all there'
@@ -71,9 +71,9 @@ turn() {
         stopped=$(cat "$folder/stopped")
         newest=$(sort -n "$folder/standing" | tail -n 1)
     fi
-    "$muster" heal >"$folder/heal" 2>&1 || { tell left "$(tr '\n' ' ' <"$folder/heal")" && return; }
-    pods_well_within 60 || { tell left "$wrong" && return; }
-    [ -z "$(open_on_nodes)" ] || { tell left "$(open_on_nodes | tr '\n' ' ')" && return; }
+    "$muster" heal >"$folder/heal" 2>&1 || { report_result left "$(tr '\n' ' ' <"$folder/heal")" && return; }
+    pods_healthy_within 60 || { report_result left "$wrong" && return; }
+    [ -z "$(open_on_nodes)" ] || { report_result left "$(open_on_nodes | tr '\n' ' ')" && return; }
     if [ "$mode" = next ] && [ -s "$folder/missing" ] && [ -n "$stopped" ] && [ -n "$newest" ]; then
         mv "$folder/missing" "$folder/unseen"
         if grep -q '"is":"act-began"' "$file"; then
@@ -86,13 +86,13 @@ turn() {
         fi
     fi
     if [ -s "$folder/missing" ]; then
-        tell lost "$(head -n 20 "$folder/missing" | tr '\n' ' ')"
+        report_result lost "$(head -n 20 "$folder/missing" | tr '\n' ' ')"
     else
-        tell healed "$(wc -l <"$folder/acknowledged") acknowledged writes, $finding"
+        report_result healed "$(wc -l <"$folder/acknowledged") acknowledged writes, $finding"
     fi
 }
 
-tell() {
+report_result() {
     line="killed after $step, $mode: $1${2:+ ($2)}"
     echo "$line" | tee -a "$results"
     [ "$1" = healed ] || failed=1

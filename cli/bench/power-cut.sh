@@ -12,7 +12,7 @@ here=$(cd -- "${0%/*}" && pwd) || exit 1
 . "$here/proof/site.sh"
 off='' on=''
 read_flags "off on" "$@"
-if [ -z "$off" ] || [ -z "$on" ]; then say_usage; fi
+if [ -z "$off" ] || [ -z "$on" ]; then print_usage; fi
 begin_site power
 "$muster" site allow drilled >/dev/null || exit 3
 cat >"$folder/power.yaml" <<'YAML'

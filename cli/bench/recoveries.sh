@@ -38,7 +38,7 @@ write() {
     fail "the ConfigMap $1 cannot be written"
 }
 
-wreck() {
+lose_servers() {
     for node in $nodes; do
         [ "$node" = "$first" ] || on_node "$node" "systemctl kill -s KILL k3s 2>/dev/null; systemctl stop k3s; rm -rf $db/etcd" || exit 1
     done
@@ -65,7 +65,7 @@ permanent_part() {
         fail "a cluster with a majority was not refused ($code)"
     fi
     write kept-permanent
-    wreck
+    lose_servers
     # Without a quorum, K3s restarts, and its etcd no longer answers clients.
     on_node "$first" 'systemctl kill -s KILL k3s' 2>/dev/null
     MUSTER_STATE_HOME="$folder/fresh" "$muster" recover etcd --servers "$servers" --ssh "$ssh" --confirm "$servers" >"$folder/out" 2>&1 </dev/null &
@@ -92,7 +92,7 @@ permanent_part() {
 
 cuts_part() {
     write kept-cuts
-    wreck
+    lose_servers
     cuts=0
     while :; do
         : >"$folder/out"

@@ -7,7 +7,7 @@ jdk_folder="${XDG_CACHE_HOME:-${HOME:-}/.cache}/muster"
 # offer_jdk WHO yes|no|ask PROGRAM: downloads a JDK if allowed; otherwise prints why not, and fails.
 offer_jdk() {
     who=$1
-    may_download "$2" || { say_no_jdk "$who" && return 1; }
+    may_download "$2" || { report_no_jdk "$who" && return 1; }
     case $(uname -m) in
         x86_64) jdk_arch=x64 ;;
         aarch64 | arm64) jdk_arch=aarch64 ;;

@@ -34,8 +34,8 @@ require_jdk() {
     offer_jdk "$@" && find_jdk "$3"
 }
 
-# say_no_jdk WHO: prints what to type on a machine without a JDK.
-say_no_jdk() {
+# report_no_jdk WHO: prints what to type on a machine without a JDK.
+report_no_jdk() {
     echo "$1: no JDK 25 found: set JAVA_HOME to the folder of one, or let Muster download Eclipse Temurin" >&2
     echo "        next: $home/muster --install --version" >&2
 }

@@ -21,7 +21,7 @@ configMapGenerator:
       - server/server-process.sh
       - server/server-replication.sh
       - server/server-settings.sh
-      - server/server-remains.sh
+      - server/server-copies.sh
       - server/server-trial.sh
       - server/server-reconcile.sh
       - server/server-loss.sh

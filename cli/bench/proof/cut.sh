@@ -7,8 +7,8 @@ journal() {
     return 1
 }
 
-# kill_at_aim: waits for the event, then kills Muster. The launcher executes Java, so its process id is Java's.
-kill_at_aim() {
+# kill_at_step: waits for the event, then kills Muster. The launcher executes Java, so its process id is Java's.
+kill_at_step() {
     if [ "$aim" = start ]; then
         milliseconds "$delay"
         kill -KILL "$java"
@@ -43,7 +43,7 @@ cut_once() {
     detail=''
     "$muster" run "$folder/cut-$fault.yaml" --confirm lab >"$folder/out" 2>&1 </dev/null &
     java=$!
-    kill_at_aim 2>/dev/null
+    kill_at_step 2>/dev/null
     wait "$java" 2>/dev/null
     code=$?
     step=$(last_step)

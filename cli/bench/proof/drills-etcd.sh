@@ -15,8 +15,8 @@ steps='lock-taken fault-intended fault-armed fault-injected fault-bit fault-heal
     lock-released'
 aims="start began step-began workload-removed $steps"
 
-# word_fault FAULT: sets fault_words and target to a valid injection with random options.
-word_fault() {
+# fault_yaml FAULT: sets fault_words and target to a valid injection with random options.
+fault_yaml() {
     pick leader leader follower quorum
     target=$picked
     fault_words=$1

@@ -13,9 +13,9 @@ steps='act-began act-done fault-healing fault-healed node-clean fault-disarmed f
     fault-armed fault-injected fault-bit'
 aims="start began step-began workload-removed $steps"
 
-# word_fault FAULT: sets fault_words, target and held to a valid injection with random options, and inner to the steps during the fault. Some promote
+# fault_yaml FAULT: sets fault_words, target and held to a valid injection with random options, and inner to the steps during the fault. Some promote
 # the standby, so that recovery meets another primary.
-word_fault() {
+fault_yaml() {
     pick primary standby
     target=$picked
     fault_words=$1 held=1s inner=

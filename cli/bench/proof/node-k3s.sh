@@ -6,9 +6,9 @@ on_node() {
     ssh -F "$ssh" -o BatchMode=yes -o ConnectTimeout=3 "$there" "$@" </dev/null
 }
 
-# unwell: prints every problem on the nodes. There is none if k3s runs, is not suspended and may restart; its etcd reports that it is healthy, which
+# health_problems: prints every problem on the nodes. There is none if k3s runs, is not suspended and may restart; its etcd reports that it is healthy, which
 # takes a quorum; no packet filter of Muster's is left; and no automatic recovery is pending.
-unwell() {
+health_problems() {
     for each in $nodes; do
         on_node "$each" '
             pid=$(systemctl show --property=MainPID --value k3s)
@@ -19,8 +19,8 @@ unwell() {
             esac
             [ ! -e /run/systemd/system/k3s.service.d/muster-hold.conf ] && [ ! -e /run/muster-hold-k3s ] && [ ! -e /run/muster-down-k3s ] || echo "k3s is held down"
             nft list tables | sed -n "s/^table .*\(muster_.*\)/there is a filter \1/p"
-            for harm in /var/lib/muster/guard/harms/*; do
-                [ -e "$harm/armed" ] && [ -e "$harm/unhealed" ] && echo "open: $(cat "$harm/what" 2>/dev/null || echo "${harm##*/}")"
+            for armed_fault in /var/lib/muster/guard/harms/*; do
+                [ -e "$armed_fault/armed" ] && [ -e "$armed_fault/unhealed" ] && echo "open: $(cat "$armed_fault/what" 2>/dev/null || echo "${armed_fault##*/}")"
             done
             response=$(timeout 4 bash -c "exec 3<>/dev/tcp/127.0.0.1/2381; printf \"GET /health HTTP/1.0\r\n\r\n\" >&3; cat <&3" 2>/dev/null | tail -n 1)
             case $response in *\"true\"*) ;; *) echo "etcd says ${response:-nothing}" ;; esac
@@ -33,7 +33,7 @@ unwell() {
 # that nobody cleaned up after leaves its own units, even if its fault has recovered.
 open_on_nodes() {
     for each in $nodes; do
-        on_node "$each" 'for harm in /var/lib/muster/guard/harms/*; do [ -e "$harm/armed" ] && [ -e "$harm/unhealed" ] && cat "$harm/what"; done; systemctl list-unit-files --no-legend "muster-heal-cut_*"' 2>/dev/null
+        on_node "$each" 'for armed_fault in /var/lib/muster/guard/harms/*; do [ -e "$armed_fault/armed" ] && [ -e "$armed_fault/unhealed" ] && cat "$armed_fault/what"; done; systemctl list-unit-files --no-legend "muster-heal-cut_*"' 2>/dev/null
     done
 }
 
@@ -54,7 +54,7 @@ uptime_seconds() {
 healthy_within() {
     until_uptime=$(($(uptime_seconds) + $1))
     while :; do
-        wrong=$(unwell)
+        wrong=$(health_problems)
         [ -n "$wrong" ] || return 0
         [ "$(uptime_seconds)" -lt "$until_uptime" ] || break
         sleep 1

@@ -30,9 +30,9 @@ process_of() {
     printf '%s\n' "$mark" | grep -lzFx -f - /proc/[0-9]*/cmdline 2>/dev/null | cut -d / -f 3 | sort -n | head -n 1
 }
 
-# unwell: prints every problem on the nodes. There is none if every member runs, neither it nor a child process is suspended, no packet filter and no
+# health_problems: prints every problem on the nodes. There is none if every member runs, neither it nor a child process is suspended, no packet filter and no
 # setting of a drill is left, and no automatic recovery is pending.
-unwell() {
+health_problems() {
     for each in $(names_of_members); do
         process=$(process_of "$each")
         case $(sed 's/^.*) //; s/ .*//' "/proc/${process:-none}/stat" 2>/dev/null) in
@@ -44,8 +44,8 @@ unwell() {
             $1 ~ /^[Tt]$/ && $2 == of { stopped++ }
             END { if (stopped) print stopped " children of " name " are stopped" }'
         [ ! -e "$folder/state/lab/$each/drill.conf" ] || echo "$each runs with settings of a drill"
-        for harm in "$folder/state/lab/$each/guard/harms"/*; do
-            [ -e "$harm/armed" ] && [ -e "$harm/unhealed" ] && echo "on $each is open: $(cat "$harm/what" 2>/dev/null || echo "${harm##*/}")"
+        for armed_fault in "$folder/state/lab/$each/guard/harms"/*; do
+            [ -e "$armed_fault/armed" ] && [ -e "$armed_fault/unhealed" ] && echo "on $each is open: $(cat "$armed_fault/what" 2>/dev/null || echo "${armed_fault##*/}")"
         done
     done
     for holder in $(members_of holderPid); do
@@ -120,7 +120,7 @@ healthy_within() {
     eval "$(cat "$folder/env")"
     until_uptime=$(($(uptime_seconds) + $1))
     while :; do
-        wrong=$(unwell)
+        wrong=$(health_problems)
         [ -n "$wrong" ] || wrong=$(unserved)
         [ -n "$wrong" ] || return 0
         [ "$(uptime_seconds)" -lt "$until_uptime" ] || break
@@ -165,7 +165,7 @@ open_in_ledger() {
 
 # open_on_nodes: prints the faults that are armed on the nodes, in words that the report must contain.
 open_on_nodes() {
-    for harm in "$folder/state/lab"/*/guard/harms/*; do
-        [ ! -s "$harm/what" ] || cat "$harm/what"
+    for armed_fault in "$folder/state/lab"/*/guard/harms/*; do
+        [ ! -s "$armed_fault/what" ] || cat "$armed_fault/what"
     done
 }

@@ -1,6 +1,6 @@
 # Sourced by soak.sh: chooses the drill, and when Muster is killed. The store's own file sets all_faults, aims (the journal event at which Muster is
 # killed; "start" is before there is a journal), steps (those of them at which a fault may be open) and clients, and defines
-# word_fault.
+# fault_yaml.
 
 known_fault() {
     case " $all_faults " in *" $1 "*) return 0 ;; *) return 1 ;; esac
@@ -25,7 +25,7 @@ pick_drill() {
         pick $faults
     fi
     fault=$picked
-    word_fault "$fault"
+    fault_yaml "$fault"
     pick 1 1 2
     times=$picked
     case $aim,$target in

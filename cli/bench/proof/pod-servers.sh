@@ -13,24 +13,24 @@ pods() {
     on_node "${nodes%%[!a-z0-9.-]*}" k3s kubectl get pods -n muster-postgres -o name | sed 's,^pod/,,'
 }
 
-# pods_unwell: prints every problem. There is none if one server is the primary, all others stream from it, and nothing of a drill is left.
-pods_unwell() {
+# pod_problems: prints every problem. There is none if one server is the primary, all others stream from it, and nothing of a drill is left.
+pod_problems() {
     primaries=0
     for each in $(pods); do
-        response=$(in_pod "$each" sh /muster/server.sh well "$each" 2>&1) || echo "$each: $response"
+        response=$(in_pod "$each" sh /muster/server.sh is-healthy "$each" 2>&1) || echo "$each: $response"
         case $response in *'the only primary'*) primaries=$((primaries + 1)) ;; *'a standby that streams'*) ;; *) echo "$each: $response" ;; esac
         held=$(in_pod "$each" sh -c '[ ! -e /run/muster/held ] || echo "a drill holds it"') || held='does not answer'
         [ -z "$held" ] || echo "$each: $held"
     done
     [ "$primaries" = 1 ] || echo "$primaries primaries"
-    unwell
+    health_problems
 }
 
-# pods_well_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
-pods_well_within() {
+# pods_healthy_within SECONDS: waits until there is no problem; otherwise fails and sets wrong to the remaining ones.
+pods_healthy_within() {
     until_uptime=$(($(uptime_seconds) + $1))
     while :; do
-        wrong=$(pods_unwell)
+        wrong=$(pod_problems)
         [ -n "$wrong" ] || return 0
         [ "$(uptime_seconds)" -lt "$until_uptime" ] || break
         sleep 1
@@ -46,8 +46,8 @@ acknowledged() {
         /^{"done":/ && /"outcome":"acked"/ && ($2 in written) { print $2 }' "$1/history.jsonl" | sort -u
 }
 
-# standing SCHEMA SERVER PORT: prints the numbers of the writes that are on a server.
-standing() {
+# stored_rows SCHEMA SERVER PORT: prints the numbers of the writes that are on a server.
+stored_rows() {
     in_pod "$2" sh -c "PGPASSFILE=/run/muster/pgpass psql -XAtqw -h $2.postgres -p $3 -U muster -d muster -c 'SELECT op FROM $1.writes'" 2>/dev/null
 }
 
@@ -58,10 +58,10 @@ missing_of() {
     began=$(basename "$2" | tr -d ':-' | cut -c 1-15)
     : >"$folder/stopped"
     for each in $(pods); do
-        standing "$schema" "$each" 5432 || echo "$each" >>"$folder/stopped"
-        for copy in $(in_pod "$each" sh /muster/server.sh remains "$each" "$began"); do
-            in_pod "$each" sh /muster/server.sh remains-serve "$each" "$copy" >/dev/null && standing "$schema" "$each" 5433
-            in_pod "$each" sh /muster/server.sh remains-end "$each"
+        stored_rows "$schema" "$each" 5432 || echo "$each" >>"$folder/stopped"
+        for copy in $(in_pod "$each" sh /muster/server.sh copies-since "$each" "$began"); do
+            in_pod "$each" sh /muster/server.sh serve-copy "$each" "$copy" >/dev/null && stored_rows "$schema" "$each" 5433
+            in_pod "$each" sh /muster/server.sh stop-serving-copy "$each"
         done
     done | sort -u >"$folder/standing"
     comm -23 "$1" "$folder/standing"

@@ -14,11 +14,11 @@ read_flags() {
         esac
         shift 2
     done
-    [ "$#" = 0 ] && [ -n "$kubeconfig" ] && [ -n "$context" ] && [ -n "$ssh" ] || say_usage
+    [ "$#" = 0 ] && [ -n "$kubeconfig" ] && [ -n "$context" ] && [ -n "$ssh" ] || print_usage
 }
 
-# say_usage: prints the usage line from the script's own header comment, and exits with 64.
-say_usage() {
+# print_usage: prints the usage line from the script's own header comment, and exits with 64.
+print_usage() {
     sed -n "s/^#  *\(${0##*/} --\)/usage: \1/p" "$0" | head -n 1 >&2
     exit 64
 }

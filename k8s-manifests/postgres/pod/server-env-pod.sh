@@ -2,23 +2,22 @@
 # volume that is deleted with the pod, and with it everything that a drill left there.
 #
 # Only the container's first process starts PostgreSQL, so that PostgreSQL always belongs to the container. Two files control it:
-#   $passing/wanted   exists while PostgreSQL should run; contains additional command-line arguments. Otherwise the same file is called unwanted:
-#                     renaming it starts a server even if no file can be created
-#   $passing/held     exists while a drill holds the server: nothing else may start it, and the liveness probe always succeeds
+#   $runtime/wanted  exists while PostgreSQL should run; contains additional command-line arguments. Otherwise the same file is called unwanted:
+#                    renaming it starts a server even if no file can be created
+#   $runtime/held    exists while a drill holds the server: nothing else may start it, and the liveness probe always succeeds
 
 home=/data
-passing=/run/muster
+runtime=/run/muster
 data=$home/pgdata
 lost=$home/lost
-log=$passing/log
-config=$passing/postgresql.conf
-remains_data=$home/remains
-remains_port=5433
+log=$runtime/log
+config=$runtime/postgresql.conf
+copy_port=5433
 identity=
 postgres_folder=$(dirname "$(command -v postgres)")
 listens='*'
-login=" passfile=$passing/pgpass"
-export PGPASSFILE="$passing/pgpass"
+login=" passfile=$runtime/pgpass"
+export PGPASSFILE="$runtime/pgpass"
 # How long to wait for responses from the other servers before their roles count as unknown.
 patience_seconds=10
 
@@ -44,8 +43,8 @@ slot_of() {
 
 address=$(address_of "$name")
 
-# there OTHER: exit 0 if the cluster's DNS resolves the pod's name. A pod that does not exist is no primary.
-there() {
+# resolves OTHER: exit 0 if the cluster's DNS resolves the pod's name. A pod that does not exist is no primary.
+resolves() {
     getent ahostsv4 "$(address_of "$1")" >/dev/null
 }
 
@@ -55,12 +54,12 @@ is_primary() {
         is_primary_in "$data"
         return
     fi
-    there "$1" || return 1
-    if recovering=$(ask "$1" 2 'SELECT pg_is_in_recovery()'); then
+    resolves "$1" || return 1
+    if recovering=$(query "$1" 2 'SELECT pg_is_in_recovery()'); then
         [ "$recovering" = f ]
         return
     fi
-    mute="$mute $1"
+    unresponsive="$unresponsive $1"
     return 1
 }
 
@@ -77,18 +76,18 @@ timeline_of() {
 await_other_servers() {
     until_then=$(($(date +%s) + patience_seconds))
     while :; do
-        mute=
-        find_rival
-        [ -z "$rival" ] && [ -n "$mute" ] || return 0
+        unresponsive=
+        find_other_primary
+        [ -z "$other_primary" ] && [ -n "$unresponsive" ] || return 0
         [ "$(date +%s)" -lt "$until_then" ] || break
         sleep 0.5
     done
-    echo "$name: was the primary, and$mute does not answer, which may be it now: left as it is" >&2
+    echo "$name: was the primary, and$unresponsive does not answer and may be the primary now: nothing was changed" >&2
     exit 5
 }
-mute=
+unresponsive=
 
-elsewhere() {
+run_on_server() {
     echo "$name: $1 is another pod: $2 it there" >&2
     return 1
 }
@@ -99,18 +98,18 @@ hold_down() {
 }
 
 stay_down() {
-    [ ! -e "$passing/wanted" ] || mv "$passing/wanted" "$passing/unwanted"
+    [ ! -e "$runtime/wanted" ] || mv "$runtime/wanted" "$runtime/unwanted"
 }
 
 mark_held() {
-    : >"$passing/held"
+    : >"$runtime/held"
 }
 
 mark_free() {
-    rm -f "$passing/held"
+    rm -f "$runtime/held"
 }
 
-# end_open COPY: ends an earlier look into the copy. When the connection of kubectl exec breaks, its program goes on in the pod for ever.
+# end_open COPY: ends an earlier psql session on the copy. When the connection of kubectl exec breaks, its program goes on in the pod for ever.
 end_open() {
     for each in /proc/[0-9]*; do
         case $(tr '\0' ' ' 2>/dev/null <"$each/cmdline" || :) in
@@ -134,8 +133,8 @@ launch() {
     # Removes the hold, so that it does not apply to the next start of the container.
     mark_free
     stay_down
-    printf '%s' "${held:+$without_upstream}" >"$passing/unwanted"
-    mv "$passing/unwanted" "$passing/wanted"
+    printf '%s' "${held:+$without_upstream}" >"$runtime/unwanted"
+    mv "$runtime/unwanted" "$runtime/wanted"
     rounds=100
     while pid=$(postmaster) && [ -z "$pid" ] && [ "$rounds" -gt 0 ]; do
         rounds=$((rounds - 1))
@@ -149,35 +148,35 @@ sql_text() {
 }
 
 # Creates the data directory of a new cluster with initdb, under another name until it is complete.
-begin() {
+create_data() {
     if grep -qx change-me /run/passwords/muster /run/passwords/repl; then
         echo "$name: the passwords are still those of the example: write your own into passwords.env, and apply again" >&2
         exit 1
     fi
     rm -rf "$data.new"
     initdb --pgdata="$data.new" --username=muster --auth=scram-sha-256 --pwfile=/run/passwords/muster --encoding=UTF8 \
-        --locale=C.UTF-8 --data-checksums --no-instructions >"$passing/initdb.log" 2>&1 || {
-        echo "$name: initdb failed: $(tail -n 1 "$passing/initdb.log")" >&2
+        --locale=C.UTF-8 --data-checksums --no-instructions >"$runtime/initdb.log" 2>&1 || {
+        echo "$name: initdb failed: $(tail -n 1 "$runtime/initdb.log")" >&2
         exit 1
     }
-    postgres --single -j -c password_encryption=scram-sha-256 -D "$data.new" template1 >"$passing/initdb.log" 2>&1 <<END || {
+    postgres --single -j -c password_encryption=scram-sha-256 -D "$data.new" template1 >"$runtime/initdb.log" 2>&1 <<END || {
 CREATE ROLE repl REPLICATION LOGIN PASSWORD $(sql_text repl);
 
 CREATE DATABASE muster;
 
 END
-        echo "$name: its roles cannot be made: $(tail -n 1 "$passing/initdb.log")" >&2
+        echo "$name: its roles cannot be made: $(tail -n 1 "$runtime/initdb.log")" >&2
         exit 1
     }
     sync -f "$data.new"
     mv "$data.new" "$data"
-    upstream "$name"
+    set_upstream "$name"
     echo "$name: initialized a new data directory: no other server has data"
 }
 
-# come: runs when the container starts. The cluster's first pod creates the data; every later one copies it from the primary. If another server was
+# bootstrap: runs when the container starts. The cluster's first pod creates the data; every later one copies it from the primary. If another server was
 # promoted, a former primary rejoins as its standby.
-come() {
+bootstrap() {
     if [ -e "$claimed" ]; then
         echo "$name: a reconciliation has stopped it: continue with muster reconcile, or delete $claimed to give that up" >&2
         exit 1
@@ -190,48 +189,48 @@ come() {
         rejoin
         return
     fi
-    there "$name" || {
+    resolves "$name" || {
         echo "$name: the cluster's DNS does not know it yet" >&2
         exit 1
     }
-    find_rival
-    if [ -n "$rival" ]; then
-        copy_from
+    find_other_primary
+    if [ -n "$other_primary" ]; then
+        copy_from_primary
         return
     fi
     for other in $servers; do
-        if [ "$other" != "$name" ] && there "$other"; then
-            echo "$name: has no data, and $other is there and is no primary that answers: waiting for one" >&2
+        if [ "$other" != "$name" ] && resolves "$other"; then
+            echo "$name: has no data, and $other does not answer as a primary: waiting for one" >&2
             exit 1
         fi
     done
     case $name in
         *-0) ;;
         *)
-            echo "$name: has no data, and no primary is there" >&2
+            echo "$name: has no data, and there is no primary" >&2
             exit 1
             ;;
     esac
-    begin
-    start_as_it_was
+    create_data
+    start_in_last_role
 }
 
 # Prints what a drill needs to know about a pod before it begins.
 survey() {
-    [ ! -e "$passing/held" ] || { echo "$name: a drill holds it: it was not healed" && exit 1; }
+    [ ! -e "$runtime/held" ] || { echo "$name: a drill holds it: it was not healed" && exit 1; }
     echo "used_bytes=$(du -sB1 "$data" 2>/dev/null | cut -f 1)"
     echo "free_bytes=$(df --output=avail -B1 "$home" | tail -n 1 | tr -d ' ')"
 }
 
 # Verbs that exist only in a pod:
-#   sh server.sh come NAME      starts or joins the cluster, when the container starts
-#   sh server.sh survey NAME    prints used and free disk space as NAME=VALUE; exit 1 if an earlier drill still holds the server
-#   sh server.sh password NAME  prints the password of the role muster
-own_verb() {
+#   sh server.sh bootstrap NAME  starts or joins the cluster, when the container starts
+#   sh server.sh survey NAME     prints used and free disk space as NAME=VALUE; exit 1 if an earlier drill still holds the server
+#   sh server.sh password NAME   prints the password of the role muster
+environment_verb() {
     case $1 in
-        come)
-            alone
-            come
+        bootstrap)
+            lock_data
+            bootstrap
             ;;
         survey) survey ;;
         password) cat /run/passwords/muster ;;

@@ -5,12 +5,12 @@
 set -u
 export LC_ALL=C
 name=$POD_NAME
-passing=/run/muster
+runtime=/run/muster
 child=
-comer=
+bootstrap_pid=
 ending=
 
-say() {
+log() {
     echo "muster: $*"
 }
 
@@ -20,13 +20,13 @@ password_line() {
 }
 
 # Runs when the pod is terminated: a fast shutdown, in which the standbys still receive all WAL.
-end() {
+shut_down() {
     ending=yes
-    rm -f "$passing/wanted"
-    [ -z "$comer" ] || kill "$comer" 2>/dev/null
+    rm -f "$runtime/wanted"
+    [ -z "$bootstrap_pid" ] || kill "$bootstrap_pid" 2>/dev/null
     [ -z "$child" ] || kill -INT "$child" 2>/dev/null
 }
-trap end TERM INT
+trap shut_down TERM INT
 
 # A signal interrupts wait, so this waits again until the process has exited.
 wait_for() {
@@ -35,15 +35,15 @@ wait_for() {
 
 # Starts or joins the cluster. If no other server responds for a minute, a former primary starts as primary, although another may have been promoted:
 # otherwise two servers that lost power together would wait for each other forever.
-come() {
+bootstrap() {
     rounds=6
     while :; do
-        sh /muster/server.sh come "$name" && return
+        sh /muster/server.sh bootstrap "$name" && return
         case $? in
             5)
                 rounds=$((rounds - 1))
                 if [ "$rounds" = 0 ]; then
-                    say "nobody else answered for a minute: $name starts as what it was"
+                    log "no other server answered for a minute: $name starts in its last role"
                     sh /muster/server.sh start "$name"
                     return
                 fi
@@ -54,39 +54,39 @@ come() {
 }
 
 umask 077
-rm -f "$passing/wanted"
-: >"$passing/unwanted"
-: >"$passing/log"
-{ password_line muster && password_line repl; } >"$passing/pgpass"
+rm -f "$runtime/wanted"
+: >"$runtime/unwanted"
+: >"$runtime/log"
+{ password_line muster && password_line repl; } >"$runtime/pgpass"
 printf '%s\n' "include '/muster/server.conf'" "include_if_exists '/data/upstream.conf'" \
-    "include_if_exists '$passing/drill.conf'" >"$passing/postgresql.conf"
+    "include_if_exists '$runtime/drill.conf'" >"$runtime/postgresql.conf"
 [ ! -d /data/pgdata ] || chmod 0700 /data/pgdata
-tail -n +1 -F "$passing/log" 2>/dev/null &
+tail -n +1 -F "$runtime/log" 2>/dev/null &
 
-if [ -e "$passing/held" ]; then
-    say "a drill holds $name: it is started when that heals"
+if [ -e "$runtime/held" ]; then
+    log "a drill holds $name: the drill's recovery starts it"
 else
-    come &
-    comer=$!
+    bootstrap &
+    bootstrap_pid=$!
 fi
 while [ -z "$ending" ]; do
-    if [ -e "$passing/wanted" ]; then
+    if [ -e "$runtime/wanted" ]; then
         # shellcheck disable=SC2046 # words
-        env -i PATH="$PATH" LC_ALL=C TZ=UTC postgres "--cluster_name=$name" "--config_file=$passing/postgresql.conf" \
+        env -i PATH="$PATH" LC_ALL=C TZ=UTC postgres "--cluster_name=$name" "--config_file=$runtime/postgresql.conf" \
             --hba_file=/muster/hba.conf -D /data/pgdata '--listen_addresses=*' --port=5432 --unix_socket_directories= \
-            $(cat "$passing/wanted") </dev/null >>"$passing/log" 2>&1 &
+            $(cat "$runtime/wanted") </dev/null >>"$runtime/log" 2>&1 &
         child=$!
         wait_for "$child"
         child=
-        if [ -z "$ending" ] && [ -e "$passing/wanted" ]; then
-            say "PostgreSQL ended unexpectedly: $(tail -n 1 "$passing/log")"
+        if [ -z "$ending" ] && [ -e "$runtime/wanted" ]; then
+            log "PostgreSQL ended unexpectedly: $(tail -n 1 "$runtime/log")"
             # A reconciliation started it, and reports this.
             [ -e /data/reconciling ] || exit 1
-            mv "$passing/wanted" "$passing/unwanted"
+            mv "$runtime/wanted" "$runtime/unwanted"
         fi
     else
         sleep 0.1 &
         wait $!
     fi
 done
-say "$name has ended"
+log "$name has ended"

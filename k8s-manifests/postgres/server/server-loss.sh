@@ -8,7 +8,7 @@ lose() {
     fi
     require_process
     mkdir "$lost"
-    end KILL
+    signal_server KILL
     if ! await_end 5; then
         echo "$name: its processes do not end" >&2
         exit 1
@@ -27,14 +27,14 @@ lost() {
         echo "$name: its own data stay lost, a copy is in their place"
         return 0
     fi
-    words=$(is_down) || { echo "$words" && exit 1; }
-    echo "$words, and it has no data directory"
+    output=$(is_down) || { echo "$output" && exit 1; }
+    echo "$output, and it has no data directory"
 }
 
 # If no other server is a primary, there is nothing to copy, and the lost data may be the only copy: restores it.
 rejoin_and_clean() {
-    find_rival
-    if [ -e "$lost/data" ] && [ ! -e "$data/PG_VERSION" ] && [ -z "$rival" ]; then
+    find_other_primary
+    if [ -e "$lost/data" ] && [ ! -e "$data/PG_VERSION" ] && [ -z "$other_primary" ]; then
         rm -rf "$data"
         mv "$lost/data" "$data"
         echo "$name: no other server is a primary: its data were put back"
@@ -43,30 +43,30 @@ rejoin_and_clean() {
     rm -rf "$lost"
 }
 
-# same_as_rival SQL WHAT: runs the query on this server and on the primary. If the results are equal, sets own to it; otherwise prints the difference.
-same_as_rival() {
-    own=$(ask "$name" 5 "$1") && its=$(ask "$rival" 5 "$1") && [ "$own" = "$its" ] && return 0
-    echo "$name: $2 is ${own:-unknown}, that of $rival is ${its:-unknown}"
+# same_as_primary SQL WHAT: runs the query on this server and on the primary. If the results are equal, sets own to it; otherwise prints the difference.
+same_as_primary() {
+    own=$(query "$name" 5 "$1") && theirs=$(query "$other_primary" 5 "$1") && [ "$own" = "$theirs" ] && return 0
+    echo "$name: $2 is ${own:-unknown}, that of $other_primary is ${theirs:-unknown}"
     return 1
 }
 
-# proved_copy: verifies and prints that the server has the primary's system identifier and timeline, and that its replication slot there is active.
-proved_copy() {
-    same_as_rival 'SELECT system_identifier FROM pg_control_system()' 'its system identifier' || return 1
+# verify_copy: verifies and prints that the server has the primary's system identifier and timeline, and that its replication slot there is active.
+verify_copy() {
+    same_as_primary 'SELECT system_identifier FROM pg_control_system()' 'its system identifier' || return 1
     identifier=$own
-    if ! streams "$rival_timeline"; then
-        echo "$name: does not stream on timeline $rival_timeline of $rival: ${seen:-nothing}"
+    if ! streams "$other_timeline"; then
+        echo "$name: does not stream on timeline $other_timeline of $other_primary: ${seen:-nothing}"
         return 1
     fi
-    slot=$(ask "$rival" 5 "SELECT active || ', ' || wal_status FROM pg_replication_slots WHERE slot_name = '$(slot_of "$name")'") || return 1
+    slot=$(query "$other_primary" 5 "SELECT active || ', ' || wal_status FROM pg_replication_slots WHERE slot_name = '$(slot_of "$name")'") || return 1
     case $slot in
         'true, reserved' | 'true, extended') ;;
         *)
-            echo "$name: its slot at $rival is not in use: ${slot:-there is none}"
+            echo "$name: its slot at $other_primary is not in use: ${slot:-there is none}"
             return 1
             ;;
     esac
-    echo "$name: system identifier $identifier and timeline $rival_timeline as $rival, its slot there is active"
+    echo "$name: system identifier $identifier and timeline $other_timeline as $other_primary, its slot there is active"
 }
 
 restored() {
@@ -74,11 +74,11 @@ restored() {
         echo "$name: its lost data are still there"
         exit 1
     fi
-    words=$(well) || { echo "$words" && exit 1; }
-    find_rival
-    if [ -z "$rival" ] || ! ask "$rival" 2 'SELECT 1' >/dev/null; then
-        echo "$words"
+    output=$(is_healthy) || { echo "$output" && exit 1; }
+    find_other_primary
+    if [ -z "$other_primary" ] || ! query "$other_primary" 2 'SELECT 1' >/dev/null; then
+        echo "$output"
         return 0
     fi
-    proved_copy || exit 1
+    verify_copy || exit 1
 }

@@ -3,14 +3,14 @@
 # Prints the postmaster's process id. Finds it by its cluster name, in the server's own PID namespace only. A new child process has its parent's
 # command line until it sets its own title; it is recognized by its parent, unless it has exited meanwhile.
 postmaster() {
-    named=$(started_as_it)
+    named=$(processes_by_cluster_name)
     for each in $named; do
         parent=$(parent_of "$each")
         [ -z "$parent" ] || printf '%s\n' "$named" | grep -qx "$parent" || echo "$each"
     done
 }
 
-started_as_it() {
+processes_by_cluster_name() {
     printf '%s\n' "--cluster_name=$name" | grep -lzFx -f - /proc/[0-9]*/cmdline 2>/dev/null | cut -d / -f 3 || :
 }
 
@@ -21,7 +21,7 @@ parent_of() {
 # Prints the ids of the postmaster and its children, which have the cluster name in their titles, including children that outlived the postmaster.
 processes() {
     {
-        started_as_it
+        processes_by_cluster_name
         grep -lzE "^postgres: $name: " /proc/[0-9]*/cmdline 2>/dev/null | cut -d / -f 3 || :
     } | sort -un
 }
@@ -39,29 +39,29 @@ connect() {
     timeout 1 bash -c 'exec 3<>"/dev/tcp/$0/5432"' "$address" 2>&1
 }
 
-# ask SERVER SECONDS SQL: runs a query on this or another server and prints one row per line. The search path excludes functions and operators that
+# query SERVER SECONDS SQL: runs a query on this or another server and prints one row per line. The search path excludes functions and operators that
 # database users created under the names of system ones. A cluster may have no database postgres. Nobody can create a database while another
 # connection uses template1, so that it comes last.
-ask() {
+query() {
     status=0
-    reply=$(ask_in postgres "$@") || status=$?
+    reply=$(query_database postgres "$@") || status=$?
     case $reply in
         *'FATAL:  database "postgres" does not exist')
             status=0
-            reply=$(ask_in template1 "$@") || status=$?
+            reply=$(query_database template1 "$@") || status=$?
             ;;
     esac
     [ -z "$reply" ] || printf '%s\n' "$reply"
     return "$status"
 }
 
-ask_in() {
+query_database() {
     PGOPTIONS='-c search_path=pg_catalog' timeout "$3" "$postgres_folder/psql" -XAtq -w -v ON_ERROR_STOP=1 -h "$(address_of "$2")" -p 5432 -U muster -d "$1" -c "$4" 2>&1 8>&- 9>&-
 }
 
-# database_of SERVER: prints the database that ask uses there.
+# database_of SERVER: prints the database that query uses there.
 database_of() {
-    if reply=$(ask "$1" 5 'SELECT current_database()'); then echo "$reply"; else echo postgres; fi
+    if reply=$(query "$1" 5 'SELECT current_database()'); then echo "$reply"; else echo postgres; fi
 }
 
 state_of() {
@@ -73,7 +73,7 @@ log_excerpt() {
 }
 
 spawn() {
-    exec 9<"$passing"
+    exec 9<"$runtime"
     flock 9
     pid=$(postmaster)
     if [ -n "$pid" ]; then
@@ -96,7 +96,7 @@ spawn() {
 
 await_answer() {
     give_up=$(($(date +%s) + ${1:-30}))
-    until answer=$(ask "$name" 2 'SELECT 1'); do
+    until answer=$(query "$name" 2 'SELECT 1'); do
         if [ -z "$(postmaster)" ] && [ ! -e "/proc/$pid" ]; then
             echo "$name: ended at once: $(log_excerpt)" >&2
             return 1
@@ -122,7 +122,7 @@ require_process() {
 }
 
 # Suspends the postmaster first, so that it cannot start a child that would escape the signal.
-end() {
+signal_server() {
     require_process
     hold_down
     if [ "$1" = KILL ]; then
@@ -150,7 +150,7 @@ pause() {
 }
 
 # A child may exit between being listed and getting the signal.
-wake() {
+resume_processes() {
     all=$(processes)
     [ -z "$all" ] || kill -CONT $all 2>/dev/null || :
     mark_free
@@ -172,7 +172,7 @@ is_paused() {
                 ;;
         esac
     done
-    if answer=$(ask "$name" 0.5 'SELECT 1'); then
+    if answer=$(query "$name" 0.5 'SELECT 1'); then
         echo "$name: process $pid is stopped, but $address:5432 answers"
         exit 1
     fi
@@ -185,7 +185,7 @@ answers() {
         echo "$name: no process: $(log_excerpt)"
         exit 1
     fi
-    if ! answer=$(ask "$name" 2 'SELECT 1'); then
+    if ! answer=$(query "$name" 2 'SELECT 1'); then
         echo "$name: process $pid is in state $(state_of "$pid") and does not answer on $address:5432: $answer"
         exit 1
     fi

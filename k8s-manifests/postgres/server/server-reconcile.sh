@@ -1,11 +1,11 @@
 # Sourced by server.sh: the steps that turn the losing server of a split brain into a standby again. A person decides which server wins.
 
 reaches() {
-    if ! answer=$(ask "$1" 5 'SELECT 1'); then
-        echo "$name: $1 does not answer its node (${answer:-no answer within 5 s}): open the way between them first" >&2
+    if ! answer=$(query "$1" 5 'SELECT 1'); then
+        echo "$name: its node cannot reach $1 (${answer:-no answer within 5 s}): restore the network between them first" >&2
         exit 1
     fi
-    echo "$name: $1 answers its node"
+    echo "$name: its node reaches $1"
 }
 
 # Copies the data under a temporary name, and renames the copy once it is complete.
@@ -15,11 +15,11 @@ keep_as() {
         return 0
     fi
     if [ -n "$(processes)" ]; then
-        echo "$name: runs, so that a copy of its data would not be whole" >&2
+        echo "$name: is running, so a copy of its data would be inconsistent" >&2
         exit 1
     fi
     rm -rf "$home/$1.part"
-    require_room "$data"
+    require_space "$data"
     cp -a --reflink=auto "$data" "$home/$1.part"
     sync -f "$home/$1.part"
     mv "$home/$1.part" "$home/$1"
@@ -37,7 +37,7 @@ hold() {
     held=yes
     spawn
     await_answer
-    echo "$name: answers, takes no write and follows nobody"
+    echo "$name: runs read-only, without an upstream"
 }
 
 # rewind_to WINNER [--dry-run]: runs pg_rewind; exit 9 if it refuses or fails.
@@ -59,15 +59,15 @@ rewind_to() {
 }
 
 copy_of() {
-    rival=$1
-    rival_timeline=$(timeline_of "$1")
+    other_primary=$1
+    other_timeline=$(timeline_of "$1")
     stop
-    copy_from
+    copy_from_primary
 }
 
 standby_of() {
-    rival=$1
-    require_rival
+    other_primary=$1
+    require_other_primary
     if [ -n "$(processes)" ] && streams "$(timeline_of "$1")"; then
         echo "$name: streams from $1"
     else

@@ -1,6 +1,6 @@
 # Sourced by server.sh: temporary settings of a drill for one server, in a separate file that only these functions write.
 
-drill_settings=$passing/drill.conf
+drill_settings=$runtime/drill.conf
 
 reload() {
     pid=$(postmaster)
@@ -21,7 +21,7 @@ configured() {
         setting=${line%% =*}
         wanted=${line#* = }
         wanted=$(printf '%s' "$wanted" | sed "s/^'//; s/'\$//")
-        found=$(ask "$name" 2 "SELECT CASE WHEN current_setting('$setting') = '$wanted'
+        found=$(query "$name" 2 "SELECT CASE WHEN current_setting('$setting') = '$wanted'
                 OR unit IS NOT NULL AND setting || unit = '$wanted' THEN 'same' ELSE current_setting('$setting') END
             FROM pg_settings WHERE name = '$setting'") || {
             echo "$name: does not report its $setting: $found"
@@ -42,12 +42,12 @@ unconfigure() {
     echo "$name: runs with its own settings"
 }
 
-plain() {
+is_unconfigured() {
     if [ -e "$drill_settings" ]; then
         echo "$name: settings of a drill are left in $drill_settings"
         exit 1
     fi
-    left=$(ask "$name" 2 "SELECT count(*) FROM pg_settings WHERE sourcefile LIKE '%/drill.conf'") || {
+    left=$(query "$name" 2 "SELECT count(*) FROM pg_settings WHERE sourcefile LIKE '%/drill.conf'") || {
         echo "$name: does not report its settings: $left"
         exit 1
     }
@@ -55,13 +55,13 @@ plain() {
         echo "$name: $left settings of a drill are in force"
         exit 1
     fi
-    well
+    is_healthy
 }
 
 cancel_waiting() {
-    answer=$(ask "$name" 10 "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity
+    answer=$(query "$name" 10 "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity
         WHERE wait_event_type = 'IPC' AND wait_event = 'SyncRep'") || {
-        echo "$name: cannot be asked which commits wait: $answer" >&2
+        echo "$name: cannot query the waiting commits: $answer" >&2
         exit 1
     }
     echo "$name: $answer commits that waited for a standby were released"

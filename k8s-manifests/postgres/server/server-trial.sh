@@ -11,22 +11,22 @@ connecting="SELECT oid::regprocedure || ' in ' || current_database() FROM pg_pro
 
 # A container may not leave its network. The trial goes on there if no database has a function that could use it.
 require_no_connections() {
-    copy_psql -XAtqc 'SELECT datname FROM pg_database WHERE datallowconn' >"$passing/trial.names"
+    copy_psql -XAtqc 'SELECT datname FROM pg_database WHERE datallowconn' >"$runtime/trial.names"
     while IFS= read -r database; do
         if ! found=$(copy_psql -XAtqc "$connecting" 2>&1) || [ -n "$found" ]; then
             echo "$name: a container cannot cut a server off its network, and this might use it: $found" >&2
             end_copy
             exit 9
         fi
-    done <"$passing/trial.names"
-    rm -f "$passing/trial.names"
+    done <"$runtime/trial.names"
+    rm -f "$runtime/trial.names"
 }
 
 # Copies a running standby's data and starts a primary on it that has no network: constraints and types can call functions that reach others.
 trial_begin() {
     copy=$home/trial
     end_copy
-    room=$(room_for "$data")
+    room=$(space_for_copy "$data")
     size=$(du -sB1 "$data" | cut -f 1)
     if [ "$size" -gt "${room#* }" ]; then
         echo "$name: a copy of its data takes $size bytes, and ${room#* } are free" >&2
@@ -36,7 +36,7 @@ trial_begin() {
     chown --reference="$data" "$copy"
     if ! response=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast \
         --dbname="host=$address port=5432 user=repl" 2>&1); then
-        echo "$name: no copy of its data can be made: $(reason)" >&2
+        echo "$name: no copy of its data can be made: $(failure_reason)" >&2
         end_copy
         exit 9
     fi
@@ -61,10 +61,10 @@ trial_run() {
     copy=$home/trial
     database=$1
     response=0
-    as_server gzip -dc "$copy/$trial_files/$2" | copy_psql -X -v VERBOSITY=terse -f - >"$passing/trial.out" 2>"$passing/trial.err" || response=$?
-    tail -n 200 "$passing/trial.out"
-    head -n 2000 "$passing/trial.err" >&2
-    rm -f "$passing/trial.out" "$passing/trial.err"
+    as_server gzip -dc "$copy/$trial_files/$2" | copy_psql -X -v VERBOSITY=terse -f - >"$runtime/trial.out" 2>"$runtime/trial.err" || response=$?
+    tail -n 200 "$runtime/trial.out"
+    head -n 2000 "$runtime/trial.err" >&2
+    rm -f "$runtime/trial.out" "$runtime/trial.err"
     exit "$response"
 }
 

@@ -25,32 +25,32 @@
 #   sh server.sh configure NAME LINE...    applies these settings, which override the server's own, until unconfigure
 #   sh server.sh configured NAME LINE...   exit 0 if these settings are in effect
 #   sh server.sh unconfigure NAME          removes these settings
-#   sh server.sh plain NAME                exit 0 if the server is healthy and no such setting is left
+#   sh server.sh is-unconfigured NAME      exit 0 if the server is healthy and no such setting is left
 #   sh server.sh cancel-waiting NAME       cancels the wait of commits for a synchronous standby
-#   sh server.sh remains NAME SINCE        prints the paths of the copies of its data made since then (a UTC time as in their names)
-#   sh server.sh remains-serve NAME COPY   starts a read-only server on such a copy, on a separate port
-#   sh server.sh remains-end NAME          stops that server
+#   sh server.sh copies-since NAME SINCE   prints the paths of the copies of its data made since then (a UTC time as in their names)
+#   sh server.sh serve-copy NAME COPY      starts a read-only server on such a copy, on a separate port
+#   sh server.sh stop-serving-copy NAME    stops that server
 #   sh server.sh kept NAME                 prints the name and the size in bytes of each kept copy of its data
 #   sh server.sh open NAME COPY [WORD...]  runs psql with these arguments on a read-only server that has the data of a kept copy
 #   sh server.sh delete-kept NAME COPY     deletes a kept copy
 #   sh server.sh room NAME                 prints how many bytes a copy of its data takes, and how many are free
 #   sh server.sh space NAME                prints the least free space, in bytes, of the server's file systems, and the folder there
-#   sh server.sh well NAME                 exit 0 if the server runs and is the only primary, or streams from the primary on its timeline
+#   sh server.sh is-healthy NAME           exit 0 if the server runs and is the only primary, or streams from the primary on its timeline
 #
 # Single steps for the reconciliation of a split brain:
-#   sh server.sh reaches NAME OF                 exit 0 if another server responds to a query from this one's node
-#   sh server.sh end NAME                        stops the server if it runs, with a fast shutdown if possible
-#   sh server.sh keep-as NAME FOLDER             makes a full copy of its data under that name and prints its path
-#   sh server.sh hold NAME                       starts the server read-only and without an upstream
-#   sh server.sh rewind-to NAME OF [--dry-run]   runs pg_rewind with another server as source; exit 9 if it refuses or fails
-#   sh server.sh copy-of NAME OF                 replaces its data by a pg_basebackup from another server, and follows that server
-#   sh server.sh trial-begin NAME                starts a throw-away server without a network on a copy of its data; exit 9 if that is impossible
-#   sh server.sh trial-add NAME FILE TEXT        appends to a file there
-#   sh server.sh trial-run NAME DATABASE FILE    runs the file with psql; exits as psql does
-#   sh server.sh trial-end NAME                  stops that server and deletes the copy
-#   sh server.sh standby-of NAME OF              starts the server as a standby of another one, and waits until it streams
+#   sh server.sh reaches NAME OF                exit 0 if another server responds to a query from this one's node
+#   sh server.sh end NAME                       stops the server if it runs, with a fast shutdown if possible
+#   sh server.sh keep-as NAME FOLDER            makes a full copy of its data under that name and prints its path
+#   sh server.sh hold NAME                      starts the server read-only and without an upstream
+#   sh server.sh rewind-to NAME OF [--dry-run]  runs pg_rewind with another server as source; exit 9 if it refuses or fails
+#   sh server.sh copy-of NAME OF                replaces its data by a pg_basebackup from another server, and follows that server
+#   sh server.sh trial-begin NAME               starts a throw-away server without a network on a copy of its data; exit 9 if that is impossible
+#   sh server.sh trial-add NAME FILE TEXT       appends to a file there
+#   sh server.sh trial-run NAME DATABASE FILE   runs the file with psql; exits as psql does
+#   sh server.sh trial-end NAME                 stops that server and deletes the copy
+#   sh server.sh standby-of NAME OF             starts the server as a standby of another one, and waits until it streams
 #
-# The former names of three verbs still work: gone, stands and whole.
+# The second name of a verb below is its former one, which recovery timers of an earlier version and pod.sh use.
 #
 # Prints what was done or seen. Recovery creates no file unless it must copy data, so that a server on a full disk can recover.
 set -eu
@@ -62,7 +62,7 @@ name=$2
 . "$here/server-process.sh"
 . "$here/server-replication.sh"
 . "$here/server-settings.sh"
-. "$here/server-remains.sh"
+. "$here/server-copies.sh"
 . "$here/server-trial.sh"
 . "$here/server-reconcile.sh"
 . "$here/server-loss.sh"
@@ -73,7 +73,7 @@ unknown_verb() {
 }
 
 # Recoveries must not run at the same time, for example the node guard's and Muster's.
-alone() {
+lock_data() {
     exec 8<"${data%/*}"
     flock 8
 }
@@ -85,15 +85,15 @@ case $verb in
         await_answer
         echo "$name: answers on $address:5432"
         ;;
-    kill) end KILL ;;
-    terminate) end INT ;;
-    immediate) end QUIT ;;
+    kill) signal_server KILL ;;
+    terminate) signal_server INT ;;
+    immediate) signal_server QUIT ;;
     is-down | gone) is_down ;;
     runs) runs ;;
     pause) pause ;;
     resume)
-        alone
-        wake
+        lock_data
+        resume_processes
         rejoin
         ;;
     is-paused | stands) is_paused ;;
@@ -101,18 +101,18 @@ case $verb in
     promote) promote ;;
     follow) follow "$3" ;;
     rejoin)
-        alone
+        lock_data
         rejoin
         ;;
     rebuild)
-        alone
+        lock_data
         rebuild
-        proved_copy
+        verify_copy
         ;;
     lose) lose ;;
     lost) lost ;;
     rejoin-and-clean | whole)
-        alone
+        lock_data
         rejoin_and_clean
         ;;
     restored) restored ;;
@@ -125,58 +125,58 @@ case $verb in
         configured "$@"
         ;;
     unconfigure) unconfigure ;;
-    plain) plain ;;
+    is-unconfigured | plain) is_unconfigured ;;
     cancel-waiting) cancel_waiting ;;
-    remains) remains "$3" ;;
-    remains-serve)
-        alone
-        remains_serve "$3"
+    copies-since | remains) copies_since "$3" ;;
+    serve-copy | remains-serve)
+        lock_data
+        serve_copy "$3"
         ;;
-    remains-end) remains_end ;;
-    kept) kept ;;
+    stop-serving-copy | remains-end) stop_serving_copy ;;
+    kept) list_copies ;;
     open)
         shift 2
         open_kept "$@"
         ;;
     delete-kept) delete_kept "$3" ;;
-    room) room_for "$data" ;;
+    room) space_for_copy "$data" ;;
     space) space ;;
-    well) well ;;
+    is-healthy | well) is_healthy ;;
     reaches) reaches "$3" ;;
     end)
-        alone
+        lock_data
         claim
         stop
         echo "$name: no process of it runs"
         ;;
     keep-as)
-        alone
+        lock_data
         keep_as "$3"
         ;;
     hold)
-        alone
+        lock_data
         hold
         ;;
     rewind-to)
-        alone
+        lock_data
         rewind_to "$3" "${4:-}"
         ;;
     copy-of)
-        alone
+        lock_data
         copy_of "$3"
         ;;
     trial-begin)
-        alone
+        lock_data
         trial_begin
         ;;
     trial-add) trial_add "$3" "$4" ;;
     trial-run) trial_run "$3" "$4" ;;
     trial-end) trial_end ;;
     standby-of)
-        alone
+        lock_data
         standby_of "$3"
         ;;
     *)
-        own_verb "$@"
+        environment_verb "$@"
         ;;
 esac

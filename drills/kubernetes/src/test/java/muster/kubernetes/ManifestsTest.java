@@ -107,7 +107,7 @@ final class ManifestsTest {
     @Order(4)
     void postgresServers_arePrimaryAndStreamingStandby() throws InterruptedException {
         for (String server : List.of("postgres-0", "postgres-1")) {
-            assertThat(manifests.outputOf("k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh well %1$s"
+            assertThat(manifests.outputOf("k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh is-healthy %1$s"
                             .formatted(server)))
                     .containsPattern("the only primary|a standby that streams");
         }

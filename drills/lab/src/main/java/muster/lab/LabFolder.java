@@ -117,6 +117,15 @@ public record LabFolder(Path path) {
         return path.resolve("first-process.log");
     }
 
+    /** Refuses a lab whose scripts for PostgreSQL, or else for etcd, lack the verbs of this version of Muster. */
+    void requireCurrentScripts(boolean postgres) {
+        if (!Files.exists(postgres ? path.resolve("server-copies.sh") : memberScript())) {
+            throw new UserException(
+                    ErrorMessage.of("lab-of-earlier-version", "an earlier version of Muster started this lab"),
+                    "muster lab down && muster lab up");
+        }
+    }
+
     /** The script that starts, stops and checks an etcd member. */
     Path memberScript() {
         return path.resolve("etcd.sh");

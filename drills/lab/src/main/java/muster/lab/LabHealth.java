@@ -21,8 +21,9 @@ final class LabHealth {
      * primary or streams from it.
      */
     boolean healthy(LabFacts.LabMember member) throws InterruptedException {
-        ShellCommand command = member.postgres()
-                ? ShellCommand.of("sh", folder.serverScript().toString(), "well", member.name())
+        folder.requireCurrentScripts(member.postgres());
+ShellCommand command = member.postgres()
+                ? ShellCommand.of("sh", folder.serverScript().toString(), "is-healthy", member.name())
                 : ShellCommand.of("sh", folder.memberScript().toString(), "healthy", member.name());
         return new LabShell(first, member.node(), member.holderPid())
                 .run(command, LIMIT)

@@ -44,7 +44,7 @@ final class LabServerFaults {
                         settings("configure", configure),
                         settings("configured", configure),
                         settings("unconfigure", configure),
-                        settings("plain", configure));
+                        settings("is-unconfigured", configure));
             case ResolvedFault.LoseData _ ->
                 new FaultScripts(
                         command("lose", member),
@@ -76,10 +76,10 @@ final class LabServerFaults {
         }
         String seconds = String.valueOf(jump.by().toSeconds());
         return new FaultScripts(
-                command("jump", member).with(seconds),
-                command("jumped", member).with(seconds),
-                command("on-time", member),
-                command("punctual", member));
+                command("shift-clock", member).with(seconds),
+                command("is-clock-shifted", member).with(seconds),
+                command("reset-clock", member),
+                command("is-clock-reset", member));
     }
 
     /** What an act means on a server. */
@@ -104,9 +104,9 @@ final class LabServerFaults {
     RetainedData retainedData(Member member) {
         return new RetainedData(
                 new Member(member.name(), member.node(), LabAddresses.retainedServer(member.name())),
-                since -> command("remains", member).with(since),
-                copy -> command("remains-serve", member).with(copy),
-                command("remains-end", member));
+                since -> command("copies-since", member).with(since),
+                copy -> command("serve-copy", member).with(copy),
+                command("stop-serving-copy", member));
     }
 
     private ShellCommand settings(String verb, ResolvedFault.Configure configure) {
@@ -118,7 +118,7 @@ final class LabServerFaults {
                 command(inject, member),
                 command(verifyInjected, member),
                 command(recover, member),
-                command("well", member));
+                command("is-healthy", member));
     }
 
     private FaultScripts thenRejoin(Member member, FaultScripts filter) {
@@ -126,7 +126,7 @@ final class LabServerFaults {
                 filter.inject(),
                 filter.verifyInjected(),
                 filter.recover().and(command("rejoin", member)),
-                filter.verifyRecovered().and(command("well", member)));
+                filter.verifyRecovered().and(command("is-healthy", member)));
     }
 
     private ShellCommand command(String verb, Member member) {

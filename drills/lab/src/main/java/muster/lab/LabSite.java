@@ -1,6 +1,5 @@
 package muster.lab;
 
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +49,7 @@ public final class LabSite implements Site {
         if (!lab.facts().spec().has(store)) {
             throw lab.without(store);
         }
-        if (!Files.exists(lab.folder().memberScript())) {
-            throw new UserException(
-                    ErrorMessage.of("lab-of-earlier-version", "an earlier version of Muster started this lab"),
-                    "muster lab down && muster lab up");
-        }
+        lab.folder().requireCurrentScripts(store.equals(POSTGRES));
         this.folder = lab.folder();
         this.facts = lab.facts();
         this.postgres = store.equals(POSTGRES);

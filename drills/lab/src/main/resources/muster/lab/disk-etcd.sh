@@ -14,7 +14,7 @@ require_fillable() {
 
 # Writes one value that is too large for the free pages of the database, so that its file must grow. The key is attached to a lease and
 # expires, so nothing needs to be deleted.
-need_space() {
+force_allocation() {
     lease=$(number_of ID "$(ask "$name" lease/grant '{"TTL":"10"}')")
     [ -n "$lease" ] || return 0
     value=$(zeros 1048576)

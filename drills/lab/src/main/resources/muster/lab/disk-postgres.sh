@@ -28,7 +28,7 @@ require_fillable() {
 
 # Writes more WAL than fits into the preallocated segments, which hold at most max_wal_size. PostgreSQL then cannot create the next segment, and
 # a primary that cannot write WAL stops with a PANIC. Its restart needs that segment, too. The messages touch no table.
-need_space() {
+force_allocation() {
     sql "SELECT count(pg_logical_emit_message(false, 'muster', repeat('0', 1048576))) FROM generate_series(1, 256)"
 }
 
@@ -48,5 +48,5 @@ restart_member() {
 }
 
 is_healthy() {
-    sh "$lab/server.sh" well "$name"
+    sh "$lab/server.sh" is-healthy "$name"
 }

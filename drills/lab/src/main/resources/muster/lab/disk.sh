@@ -30,7 +30,7 @@ available() {
 }
 
 # Allocates whole extents first, then writes single blocks until no space is left. The file system's size limits both.
-take() {
+fill_free_space() {
     size=$(stat -c %s "$filler" 2>/dev/null || echo 0)
     fallocate -o "$size" -l "$(($(available) + 4096))" "$filler" 2>/dev/null || :
     if dd if=/dev/zero "of=$filler" bs=4096 count=$((disk_mib * 256)) oflag=append conv=notrunc 2>/dev/null; then
@@ -58,11 +58,11 @@ case $verb in
         until=$(($(date +%s) + 20))
         # The server may delete one of its own files meanwhile, or be in a crash recovery that will fail.
         while [ "$(date +%s)" -lt "$until" ]; do
-            take
-            answer=$(need_space 2>&1 || :)
+            fill_free_space
+            answer=$(force_allocation 2>&1 || :)
             if dies_within 1; then
                 # The space of the file that the server wrote last is free again.
-                take
+                fill_free_space
                 echo "$name: $(stat -c %s "$filler") bytes taken, none left; it died"
                 exit 0
             fi
@@ -77,8 +77,8 @@ case $verb in
             exit 1
         fi
         gone=$(is_down) || { echo "$gone" && exit 1; }
-        words=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | log_excerpt)
-        if [ -z "$words" ]; then
+        output=$(tail -c "+$(($(cat "$mark") + 1))" "$log" | log_excerpt)
+        if [ -z "$output" ]; then
             echo "$name: no process, but its log does not say that space ran out"
             exit 1
         fi
@@ -86,7 +86,7 @@ case $verb in
             echo "$name: no process, but $(available) bytes are free"
             exit 1
         fi
-        echo "$name: no process, and its log says: $words"
+        echo "$name: no process, and its log says: $output"
         ;;
     free)
         # If the files cannot be deleted, has-space reports it.

@@ -55,7 +55,7 @@ read_member() {
 }
 
 # Sends a membership change to the other members until one accepts it: each forwards it to the leader.
-demand() {
+change_membership() {
     for survivor in $members; do
         [ "$survivor" != "$name" ] || continue
         answer=$(ask "$survivor" "$1" "$2")
@@ -66,7 +66,7 @@ demand() {
     return 1
 }
 
-again() {
+retry_or_fail() {
     rounds=$((rounds - 1))
     if [ "$rounds" -le 0 ]; then
         echo "$name: $1: ${answer:-no answer}" >&2
@@ -88,7 +88,7 @@ hex() {
     printf '%x' "$1"
 }
 
-learner() {
+is_learner() {
     case $entry in
         *'"isLearner":true'*) return 0 ;;
         *) return 1 ;;
@@ -106,7 +106,7 @@ kill_member() {
 }
 
 # Prints how many voters are reachable, the quorum, and how many more may fail.
-arithmetic() {
+describe_quorum() {
     voters=$(printf '%s\n' "$all" | grep -vc '"isLearner":true' || :)
     needed=$((voters / 2 + 1))
     reachable=$voters
@@ -127,48 +127,48 @@ require_lost() {
 remove() {
     until read_member && [ "$entry_id" != "$(lost_id)" ]; do
         kill_member
-        demand cluster/member/remove "{\"ID\":\"$(lost_id)\"}" || again "it cannot be removed"
+        change_membership cluster/member/remove "{\"ID\":\"$(lost_id)\"}" || retry_or_fail "it cannot be removed"
     done
-    echo "$name: $(hex "$(lost_id)") is no member any more; $(arithmetic)"
+    echo "$name: $(hex "$(lost_id)") was removed from the cluster; $(describe_quorum)"
 }
 
 add() {
     until read_member && [ -n "$entry" ]; do
-        demand cluster/member/add "{\"peerURLs\":[\"http://$address:2380\"],\"isLearner\":true}" ||
-            again "it cannot be added"
+        change_membership cluster/member/add "{\"peerURLs\":[\"http://$address:2380\"],\"isLearner\":true}" ||
+            retry_or_fail "it cannot be added"
     done
-    if learner; then
-        echo "$name: $(hex "$entry_id") is a learner, without a vote; $(arithmetic)"
+    if is_learner; then
+        echo "$name: $(hex "$entry_id") is a learner, without a vote; $(describe_quorum)"
     else
-        echo "$name: $(hex "$entry_id") is a voter already; $(arithmetic)"
+        echo "$name: $(hex "$entry_id") is a voter already; $(describe_quorum)"
     fi
 }
 
 # A member that exited before it published its name may have made no progress, so it starts over. The leader relies on the entries that the member
 # acknowledged: without its data, it needs a new member id.
-renew() {
+add_with_new_id() {
     [ -e "$data" ] || return 0
-    demand cluster/member/remove "{\"ID\":\"$entry_id\"}" || again "it cannot be removed"
+    change_membership cluster/member/remove "{\"ID\":\"$entry_id\"}" || retry_or_fail "it cannot be removed"
     rm -rf "$data"
     add >/dev/null
 }
 
 begin() {
-    until read_member && [ -n "$entry" ]; do again "the cluster does not know it"; done
+    until read_member && [ -n "$entry" ]; do retry_or_fail "the cluster does not know it"; done
     until [ "$(own_id)" = "$entry_id" ]; do
         if ! runs; then
-            case $entry in *'"name":"'*) ;; *) renew ;; esac
-            answer=$(sh "$lab/etcd.sh" start "$name" 2>&1 8>&-) || again "it does not start"
+            case $entry in *'"name":"'*) ;; *) add_with_new_id ;; esac
+            answer=$(sh "$lab/etcd.sh" start "$name" 2>&1 8>&-) || retry_or_fail "it does not start"
         else
-            again "it does not answer as $(hex "$entry_id")"
+            retry_or_fail "it does not answer as $(hex "$entry_id")"
             read_member || :
         fi
     done
-    echo "$name: runs as $(hex "$entry_id"), fetching the cluster's data; $(arithmetic)"
+    echo "$name: runs as $(hex "$entry_id"), fetching the cluster's data; $(describe_quorum)"
 }
 
 # Exit 0 if this member raised a NOSPACE alarm.
-alarmed() {
+has_space_alarm() {
     case $(ask "$name" maintenance/alarm '{"action":"GET"}') in
         *"\"memberID\":\"$entry_id\",\"alarm\":\"NOSPACE\""*) return 0 ;;
         *) return 1 ;;
@@ -178,30 +178,30 @@ alarmed() {
 # A new member replays the cluster's log and so allocates all space that the others ever used. It does not release what they released by
 # defragmenting, because that is not in the log. Its first write could then exceed its quota, and its alarm would stop all writes to the cluster.
 # A learner cannot be defragmented, so this runs after the promotion.
-shrink() {
+defragment() {
     until answer=$(ask "$name" maintenance/defragment '{}') && [ "$answer" = '{}' ]; do
-        again "it cannot be defragmented"
+        retry_or_fail "it cannot be defragmented"
     done
     # A write that was rejected earlier may still raise the alarm a moment later.
     for _ in 1 2 3; do
-        ! alarmed || ask "$name" maintenance/alarm \
+        ! has_space_alarm || ask "$name" maintenance/alarm \
             "{\"action\":\"DEACTIVATE\",\"memberID\":\"$entry_id\",\"alarm\":\"NOSPACE\"}" >/dev/null
         sleep 0.1
     done
 }
 
 promote() {
-    until read_member && [ -n "$entry" ] && ! learner; do
-        demand cluster/member/promote "{\"ID\":\"$entry_id\"}" || again "it cannot be promoted"
+    until read_member && [ -n "$entry" ] && ! is_learner; do
+        change_membership cluster/member/promote "{\"ID\":\"$entry_id\"}" || retry_or_fail "it cannot be promoted"
     done
-    shrink
-    echo "$name: $(hex "$entry_id") is a voter; $(arithmetic)"
+    defragment
+    echo "$name: $(hex "$entry_id") is a voter; $(describe_quorum)"
 }
 
 # The drill's replace action and the automatic recovery must not run at the same time.
-alone() {
+lock_data() {
     exec 8<"$lab/$name/disk"
-    flock -w 40 8 || { echo "$name: is being replaced by another" >&2 && exit 1; }
+    flock -w 40 8 || { echo "$name: another process is replacing it" >&2 && exit 1; }
 }
 
 uptime() {
@@ -248,17 +248,17 @@ case $verb in
         echo "$name: $(hex "$(lost_id)") stays lost${id:+, it runs as $(hex "$id")}"
         ;;
     remove | add | begin | promote)
-        alone
+        lock_data
         require_lost
         "$verb"
         ;;
     replace)
-        alone
+        lock_data
         require_lost
         all_steps
         ;;
     rejoin-and-clean)
-        alone
+        lock_data
         if [ ! -d "$lost/data" ]; then
             sh "$lab/etcd.sh" start "$name" 8>&-
             rm -rf "$lost"
@@ -272,15 +272,15 @@ case $verb in
             echo "$name: its lost data is still there"
             exit 1
         fi
-        if ! read_member || [ -z "$entry" ] || learner || [ "$(own_id)" != "$entry_id" ]; then
+        if ! read_member || [ -z "$entry" ] || is_learner || [ "$(own_id)" != "$entry_id" ]; then
             echo "$name: does not run as a voter: ${entry:-not a member}"
             exit 1
         fi
-        if alarmed; then
-            echo "$name: runs as $(hex "$entry_id"), a voter, and complains of want of space"
+        if has_space_alarm; then
+            echo "$name: runs as $(hex "$entry_id"), a voter, but has a NOSPACE alarm"
             exit 1
         fi
-        echo "$name: runs as $(hex "$entry_id"), a voter; $(arithmetic)"
+        echo "$name: runs as $(hex "$entry_id"), a voter; $(describe_quorum)"
         ;;
     *)
         echo "unknown verb: $verb" >&2

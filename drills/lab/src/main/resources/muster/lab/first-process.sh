@@ -42,7 +42,7 @@ mount_image() {
 }
 
 # Gives a node a file system of its own, which can be filled without affecting the others.
-bound() {
+mount_data_disk() {
     if mount_image "$1" 2>>"$1/disk.log"; then
         echo "data $1 ext4"
     else
@@ -53,7 +53,7 @@ bound() {
 }
 if [ "$disk_mib" -gt 0 ]; then
     for node in $members $servers; do
-        bound "$node"
+        mount_data_disk "$node"
     done
 fi
 

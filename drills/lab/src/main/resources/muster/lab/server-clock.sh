@@ -15,18 +15,18 @@ set_clock() {
     printf '%+012d\n' "$1" 1<>"$clock"
 }
 
-jump() {
+shift_clock() {
     require_process
     set_clock "$1"
-    echo "$name: told that it is $1 seconds later than it is"
+    echo "$name: clock shifted by $1 s"
 }
 
-# off SECONDS: exit 0 if the server's clock differs from its node's by that much, within 2 s. A new session has the time that its postmaster read
+# has_offset SECONDS: exit 0 if the server's clock differs from its node's by that much, within 2 s. A new session has the time that its postmaster read
 # last, or reads it again if that is more than a second old. The script waits with sleep, not pg_sleep: that uses the shifted clock, and would sleep
 # for the whole offset after the clock is set back.
-off() {
+has_offset() {
     sleep 1.1
-    answer=$(ask "$name" 4 "SELECT extract(epoch FROM clock_timestamp())::bigint") || {
+    answer=$(query "$name" 4 "SELECT extract(epoch FROM clock_timestamp())::bigint") || {
         echo "$name: does not report its time: $answer"
         exit 1
     }
@@ -34,23 +34,23 @@ off() {
     [ "$difference" -ge $(($1 - 2)) ] && [ "$difference" -le $(($1 + 2)) ]
 }
 
-jumped() {
-    if ! off "$1"; then
+is_clock_shifted() {
+    if ! has_offset "$1"; then
         echo "$name: its clock is $difference s off its node's"
         exit 1
     fi
     echo "$name: its clock is $difference s off its node's"
 }
 
-on_time() {
+reset_clock() {
     set_clock 0
-    echo "$name: told the time of its node"
+    echo "$name: clock reset to the time of its node"
 }
 
-punctual() {
-    if ! off 0; then
+is_clock_reset() {
+    if ! has_offset 0; then
         echo "$name: its clock is $difference s off its node's"
         exit 1
     fi
-    well
+    is_healthy
 }

@@ -8,13 +8,12 @@ umask 022
 . "$lab/identity.sh"
 . "$lab/server-clock.sh"
 home=$lab/$name
-passing=$home
+runtime=$home
 data=$home/disk/data
 lost=$home/disk/lost
 log=$home/log
 config=$home/postgresql.conf
-remains_data=$home/remains
-remains_port=5433
+copy_port=5433
 newline='
 '
 
@@ -40,13 +39,13 @@ timeline_of() {
     timeline_in "$lab/$1/disk/data"
 }
 
-# elsewhere OTHER VERB: runs server.sh VERB for another server, on that server's node.
-elsewhere() {
+# run_on_server OTHER VERB: runs server.sh VERB for another server, on that server's node.
+run_on_server() {
     nsenter --net="/proc/$(cat "$lab/$1/holder")/ns/net" sh "$lab/server.sh" "$2" "$1"
 }
 
 # Nothing to do in the lab: no supervisor restarts a stopped server, and the roles of other servers are read from their files.
-mute=
+unresponsive=
 hold_down() { :; }
 stay_down() { :; }
 mark_held() { :; }
@@ -59,7 +58,7 @@ await_other_servers() { :; }
 # launch: starts the postmaster and sets pid. The environment is empty, because PostgreSQL reads PG variables. Settings that must differ between
 # servers are given as arguments, because pg_rewind copies every file in the data directory.
 launch() {
-    [ -e "$config" ] || begin
+    [ -e "$config" ] || create_data
     (true >>"$log") 2>/dev/null || log=/dev/null
     # shellcheck disable=SC2046 # no path of the lab's holds a line break, and IFS splits at these alone
     IFS="$newline"
@@ -76,14 +75,14 @@ launch() {
 }
 
 # Creates the data directory before the first start, from the template: p1 as the primary, the others as its standbys.
-begin() {
+create_data() {
     cp -a --reflink=auto "$lab/template/data" "$data"
     give_to_server "$data"
     for slot in p1 p2 p3; do
         case " $servers " in *" $slot "*) [ "$slot" = "$name" ] || continue ;; esac
         rm -rf "$data/pg_replslot/$slot"
     done
-    upstream p1
+    set_upstream p1
     [ "$name" = p1 ] || as_server touch "$data/standby.signal"
     printf '%s\n' "include '../server.conf'" "include 'upstream.conf'" "include_if_exists 'drill.conf'" >"$config"
 }
@@ -97,18 +96,18 @@ set_password() {
 }
 
 # Verbs that exist only in the lab:
-#   sh server.sh set-password NAME     sets the lab's password for the role muster, on a primary
-#   sh server.sh jump NAME SECONDS     shifts the server's clock forward by SECONDS, or back if negative
-#   sh server.sh jumped NAME SECONDS   exit 0 if the server's clock differs from its node's by SECONDS
-#   sh server.sh on-time NAME          resets the server's clock to its node's
-#   sh server.sh punctual NAME         exit 0 if the server is healthy and its clock matches its node's
-own_verb() {
+#   sh server.sh set-password NAME              sets the lab's password for the role muster, on a primary
+#   sh server.sh shift-clock NAME SECONDS       shifts the server's clock forward by SECONDS, or back if negative
+#   sh server.sh is-clock-shifted NAME SECONDS  exit 0 if the server's clock differs from its node's by SECONDS
+#   sh server.sh reset-clock NAME               resets the server's clock to its node's
+#   sh server.sh is-clock-reset NAME            exit 0 if the server is healthy and its clock matches its node's
+environment_verb() {
     case $1 in
         set-password) set_password ;;
-        jump) jump "$3" ;;
-        jumped) jumped "$3" ;;
-        on-time) on_time ;;
-        punctual) punctual ;;
+        shift-clock) shift_clock "$3" ;;
+        is-clock-shifted) is_clock_shifted "$3" ;;
+        reset-clock) reset_clock ;;
+        is-clock-reset) is_clock_reset ;;
         *) unknown_verb ;;
     esac
 }

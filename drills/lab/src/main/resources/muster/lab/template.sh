@@ -24,11 +24,11 @@ sizes() {
     (cd "$1/data" && find . -type f -printf '%P %s\n' | sort | cksum)
 }
 
-whole() {
+is_complete() {
     [ -s "$template/sizes" ] && [ "$(cat "$template/sizes")" = "$(sizes "$template")" ]
 }
 
-if ! whole; then
+if ! is_complete; then
     # Created in a directory where the servers' user can write.
     new=$lab/p1/template
     rm -rf "$templates/$version-"* "$new"

@@ -182,7 +182,7 @@ final class PacketFilterTest {
         FaultScripts delay = site.scripts(slow(Duration.ofMillis(50)));
 
         assertThat(runWithNetem(delay.inject()).err())
-                .startsWith("m1: eth0 has a queue that somebody made: qdisc pfifo");
+                .startsWith("m1: eth0 already has a custom qdisc: qdisc pfifo");
         assertThat(runWithNetem(delay.recover()).ok()).isTrue();
 
         assertThat(run(one, "tc qdisc show; nft list ruleset").out()).isEqualTo(before);
@@ -271,7 +271,7 @@ final class PacketFilterTest {
         run(one, "nft add table inet muster_isolate_peers_both");
 
         assertThat(run(one, scripts.verifyInjected()).describe())
-                .isEqualTo("m1: can still be connected with m2, m3 on port 2380");
+                .isEqualTo("m1: can still connect to m2, m3 on port 2380");
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a PostgreSQL server rejoins after an absence: never as a second primary, and without losing the rows that only it had. */
 final class ServerRejoinTest {
 
-    private static final Pattern KEPT = Pattern.compile("its data as it was is kept in (.*)");
+    private static final Pattern KEPT = Pattern.compile("a copy of its former data is kept in (.*)");
 
     @TempDir
     static Path temp;
@@ -69,7 +69,7 @@ final class ServerRejoinTest {
             servers.does(server, "rejoin");
         }
         for (String server : List.of("p1", "p2", "p3")) {
-            servers.does(server, "well");
+            servers.does(server, "is-healthy");
         }
     }
 
@@ -78,11 +78,11 @@ final class ServerRejoinTest {
         servers.sql(primary, "INSERT INTO notes VALUES ('before the kill')");
         servers.does(primary, "kill");
         servers.does(primary, "rejoin");
-        assertThat(servers.does(primary, "well")).contains("the only primary");
+        assertThat(servers.does(primary, "is-healthy")).contains("the only primary");
         assertThat(servers.sql(primary, "SELECT count(*) FROM notes WHERE id = 'before the kill'"))
                 .isEqualTo("1");
         servers.does(standby, "rejoin");
-        assertThat(servers.does(standby, "well")).contains("a standby that streams");
+        assertThat(servers.does(standby, "is-healthy")).contains("a standby that streams");
     }
 
     @Test
@@ -96,7 +96,7 @@ final class ServerRejoinTest {
         String heal = servers.does(primary, "rejoin");
 
         assertThat(heal).contains("servers diverged at WAL location").contains("streams from " + standby);
-        assertThat(servers.does(primary, "well")).contains("a standby that streams");
+        assertThat(servers.does(primary, "is-healthy")).contains("a standby that streams");
         assertThat(servers.sql(primary, "SHOW cluster_name")).isEqualTo(primary);
         assertThat(servers.sql(primary, "SHOW primary_conninfo"))
                 .contains("application_name=" + primary)
@@ -113,7 +113,7 @@ final class ServerRejoinTest {
         servers.sql(primary, "INSERT INTO notes VALUES ('only here')");
         servers.does(standby, "promote");
         servers.sql(standby, "INSERT INTO notes VALUES ('only there')");
-        assertThat(servers.verb(primary, "well").out()).contains("is a primary, and so is " + standby);
+        assertThat(servers.verb(primary, "is-healthy").out()).contains("is a primary, and so is " + standby);
 
         Shell.Result heal = servers.run(primary, scripts.recover());
 
@@ -135,7 +135,7 @@ final class ServerRejoinTest {
 
         assertThat(heal.ok()).as(heal.toString()).isTrue();
         assertThat(servers.run(standby, scripts.verifyRecovered()).describe()).contains("the only primary");
-        assertThat(servers.does(primary, "well")).contains("a standby that streams");
+        assertThat(servers.does(primary, "is-healthy")).contains("a standby that streams");
         assertThat(readAlone(primary, kept(heal.out()))).contains("on the old side");
     }
 
@@ -146,7 +146,7 @@ final class ServerRejoinTest {
         servers.run(primary, scripts.inject());
         servers.does(standby, "promote");
         assertThat(servers.run(primary, scripts.recover()).ok()).isTrue();
-        assertThat(servers.does(primary, "well")).contains("a standby that streams");
+        assertThat(servers.does(primary, "is-healthy")).contains("a standby that streams");
     }
 
     @Test
@@ -156,7 +156,7 @@ final class ServerRejoinTest {
         servers.run(primary, TestCommand.of("rm -f %s/pg_wal/0*".formatted(data(primary))));
         String heal = servers.does(primary, "rejoin");
         assertThat(heal).contains("pg_rewind refused").contains("streams from " + standby);
-        assertThat(servers.does(primary, "well")).contains("a standby that streams");
+        assertThat(servers.does(primary, "is-healthy")).contains("a standby that streams");
     }
 
     @Test
@@ -167,7 +167,7 @@ final class ServerRejoinTest {
         assertThat(servers.verb(primary, "start").err()).contains("half rewound");
         String heal = servers.does(primary, "rejoin");
         assertThat(heal).doesNotContain("servers diverged").contains("streams from " + standby);
-        assertThat(servers.does(primary, "well")).contains("a standby that streams");
+        assertThat(servers.does(primary, "is-healthy")).contains("a standby that streams");
         assertThat(servers.run(primary, TestCommand.of("[ -e %s.half ]".formatted(data(primary))))
                         .ok())
                 .isFalse();
@@ -177,9 +177,9 @@ final class ServerRejoinTest {
     void standbyWithoutData_isCopiedFromThePrimary() throws InterruptedException {
         servers.does(standby, "kill");
         servers.run(standby, TestCommand.of("rm -rf " + data(standby)));
-        assertThat(servers.verb(standby, "well").ok()).isFalse();
+        assertThat(servers.verb(standby, "is-healthy").ok()).isFalse();
         servers.does(standby, "rejoin");
-        assertThat(servers.does(standby, "well")).contains("a standby that streams");
+        assertThat(servers.does(standby, "is-healthy")).contains("a standby that streams");
         assertThat(servers.sql(
                         primary,
                         "SELECT count(*) FROM pg_stat_replication WHERE application_name = '%s'".formatted(standby)))
@@ -287,7 +287,7 @@ final class ServerRejoinTest {
             assertThat(heal.err())
                     .contains(standby + " is a primary of timeline")
                     .contains("a person must say");
-            assertThat(servers.verb(primary, "well").out()).contains("is a primary, and so is " + standby);
+            assertThat(servers.verb(primary, "is-healthy").out()).contains("is a primary, and so is " + standby);
         } finally {
             servers.does(standby, "rebuild");
         }

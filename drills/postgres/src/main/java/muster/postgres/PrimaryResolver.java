@@ -140,7 +140,7 @@ final class PrimaryResolver implements AutoCloseable {
                 asking(server);
                 try {
                     if (connection == null) {
-                        connection = connections.open(server.client(), PostgresConnections.Purpose.SCOUT, LIMIT);
+                        connection = connections.open(server.client(), PostgresConnections.Purpose.DISCOVERY, LIMIT);
                     }
                     recordRole(server, inRecovery(connection) ? ServerRole.STANDBY : ServerRole.PRIMARY);
                 } catch (SQLException e) {

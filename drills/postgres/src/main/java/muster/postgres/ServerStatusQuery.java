@@ -56,7 +56,7 @@ final class ServerStatusQuery implements AutoCloseable {
 
     ServerStatusQuery(List<Member> members, PostgresConnections connections, RetentionSettings keeping) {
         this.connections = new StatusConnections(
-                (server, silence) -> connections.openReplication(server, PostgresConnections.Purpose.LOOK, silence));
+                (server, silence) -> connections.openReplication(server, PostgresConnections.Purpose.POLL, silence));
         this.names = new ServerNames(members, keeping);
         this.service = keeping.service();
     }

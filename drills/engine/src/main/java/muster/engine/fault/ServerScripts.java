@@ -15,7 +15,7 @@ public final class ServerScripts {
             "server-process.sh",
             "server-replication.sh",
             "server-settings.sh",
-            "server-remains.sh",
+            "server-copies.sh",
             "server-trial.sh",
             "server-reconcile.sh",
             "server-loss.sh",

@@ -21,17 +21,17 @@
 # not filtered, so local health checks of the member still work. Prints what was done or seen.
 set -eu
 export LC_ALL=C
-verb=$1 name=$2 table=$3 side=$4 direction=$5 effect=$6 reach=$7 between=$8 serves=$9
+verb=$1 name=$2 table=$3 side=$4 direction=$5 effect=$6 reach=$7 peer_port=$8 client_port=$9
 shift 9
 
 # Delayed packets get this priority, which is also the class of their queue (tc-htb(8)).
 class=4d75:2
-fate=drop what=dropped share='' delay=''
+statement=drop what=dropped share='' delay=''
 case $effect in
     drop) ;;
     drop-*) share="numgen random mod 100 < ${effect#drop-}" ;;
     delay-*)
-        fate="meta priority set $class" what='held back' delay=${effect#delay-}
+        statement="meta priority set $class" what='held back' delay=${effect#delay-}
         latency=${delay%-*} jitter=${delay#*-}
         ;;
 esac
@@ -40,7 +40,7 @@ list_of_peers() {
     separator=
     for peer; do
         # nft has no quoting: a string that is not an address could inject another rule.
-        case ${peer#*=} in '' | *[!0-9A-Fa-f.:]*) echo "$name: ${peer#*=} is no address" >&2 && exit 64 ;; esac
+        case ${peer#*=} in '' | *[!0-9A-Fa-f.:]*) echo "$name: ${peer#*=} is not an IP address" >&2 && exit 64 ;; esac
         printf '%s%s' "$separator" "${peer#*=}"
         separator=', '
     done
@@ -51,31 +51,31 @@ rule() {
     chain=$1 device=$2 end=$3
     shift 3
     shared=no
-    [ "$between" != "$serves" ] || shared=yes
+    [ "$peer_port" != "$client_port" ] || shared=yes
     case $reach,$side,$shared in
-        named,*,* | any,peers,yes) whom="ip $end { $peers }" ;;
-        any,clients,yes) whom="ip $end != { $peers }" ;;
-        *) whom= ;;
+        named,*,* | any,peers,yes) address_match="ip $end { $peers }" ;;
+        any,clients,yes) address_match="ip $end != { $peers }" ;;
+        *) address_match= ;;
     esac
-    echo "add rule inet $table $chain $device != \"lo\" $whom $* $share counter $fate"
+    echo "add rule inet $table $chain $device != \"lo\" $address_match $* $share counter $statement"
 }
 
 # Either member may have opened a peer connection; a client connection is always opened by the client.
 rules() {
     chain=$1 device=$2 end=$3 own=$4 others=$5
     case $side in peers | both)
-        rule "$chain" "$device" "$end" tcp "$own" "$between"
-        rule "$chain" "$device" "$end" tcp "$others" "$between"
+        rule "$chain" "$device" "$end" tcp "$own" "$peer_port"
+        rule "$chain" "$device" "$end" tcp "$others" "$peer_port"
         ;;
     esac
     case $side in clients | both)
-        rule "$chain" "$device" "$end" tcp "$own" "$serves"
+        rule "$chain" "$device" "$end" tcp "$own" "$client_port"
         ;;
     esac
 }
 
 # The network devices that lead to the peers and, unless SIDE is peers, the default routes. Pod tunnels send their packets through these too.
-edges() {
+uplink_devices() {
     {
         for peer; do ip -o route get "${peer#*=}"; done
         if [ "$side" != peers ]; then
@@ -102,7 +102,7 @@ whole_node() {
         echo "$name: is not accessed by ssh, so Muster could not reach it during the fault" >&2
         return 1
     fi
-    devices=$(edges "$@")
+    devices=$(uplink_devices "$@")
     if [ -z "$devices" ]; then
         echo "$name: no device leads to another machine" >&2
         return 1
@@ -129,7 +129,7 @@ transaction() {
     case $direction in out | both) rules leaving oifname daddr sport dport ;; esac
 }
 
-there() {
+table_exists() {
     tables=$(nft list tables inet)
     printf '%s\n' "$tables" | grep -qxF "table inet $table"
 }
@@ -150,7 +150,7 @@ make_queues() {
         echo "$name: packets are held back here already" >&2
         return 1
     fi
-    devices=$(edges "$@")
+    devices=$(uplink_devices "$@")
     if ! unshare --net tc qdisc add dev lo root netem delay 1ms 2>/dev/null; then
         queue_without_netem "$devices"
         return
@@ -160,7 +160,7 @@ make_queues() {
         found=$(tc qdisc show dev "$device" root)
         case $found in
             "qdisc "*" 0: "*) ;;
-            *) echo "$name: $device has a queue that somebody made: $found" >&2 && return 1 ;;
+            *) echo "$name: $device already has a custom qdisc: $found" >&2 && return 1 ;;
         esac
     done
     for device in $devices; do
@@ -208,13 +208,13 @@ shortest_round_trip() {
                     begun=$(now)
                     (exec 3<>"/dev/tcp/$0/$1") 2>/dev/null
                     echo "$((($(now) - begun) / 1000)) $2"
-                done' "${peer#*=}" "$between" "${peer%%=*}" &
+                done' "${peer#*=}" "$peer_port" "${peer%%=*}" &
         done
         wait
     } | sort -n | head -n 1
 }
 
-counted() {
+packet_count() {
     nft list table inet "$table" | sed -n 's/.* counter packets \([0-9]*\) .*/\1/p' | awk '{ n += $1 } END { print n + 0 }'
 }
 
@@ -224,7 +224,7 @@ try_peers() {
     for peer; do
         {
             response=0
-            timeout "$patience" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "${peer#*=}" "$between" 2>/dev/null || response=$?
+            timeout "$timeout_seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "${peer#*=}" "$peer_port" 2>/dev/null || response=$?
             if [ "$response" = 124 ]; then echo "silent ${peer%%=*}"; else echo "heard ${peer%%=*}"; fi
         } &
         tries="$tries $!"
@@ -232,7 +232,7 @@ try_peers() {
     for try in $tries; do wait "$try"; done
 }
 
-named() {
+peers_with() {
     printf '%s\n' "$outcomes" | sed -n "s/^$1 //p" | sort | tr '\n' ' ' | sed 's/ $//; s/ /, /g'
 }
 
@@ -248,7 +248,7 @@ case $verb in
         echo "$name: table inet $table: $effect ($side, $direction)"
         ;;
     injected)
-        if ! there; then
+        if ! table_exists; then
             echo "$name: there is no table inet $table"
             exit 1
         fi
@@ -256,7 +256,7 @@ case $verb in
         if [ -n "$delay" ] && [ "$side" != clients ]; then
             shortest=$(shortest_round_trip "$@")
             if [ -z "$shortest" ]; then
-                echo "$name: no peer answers on port $between"
+                echo "$name: no peer answers on port $peer_port"
                 exit 1
             fi
             seen="a round trip to ${shortest#* } takes ${shortest% *} ms, "
@@ -265,16 +265,16 @@ case $verb in
                 exit 1
             fi
         elif [ "$side" != clients ]; then
-            patience=0.4
+            timeout_seconds=0.4
             outcomes=$(try_peers "$@")
-            heard=$(named heard)
+            heard=$(peers_with heard)
             if [ -n "$heard" ] && [ -z "$share" ]; then
-                echo "$name: can still be connected with $heard on port $between"
+                echo "$name: can still connect to $heard on port $peer_port"
                 exit 1
             fi
-            [ -n "$share" ] || seen="no connection to $(named silent) on port $between, "
+            [ -n "$share" ] || seen="no connection to $(peers_with silent) on port $peer_port, "
         fi
-        packets=$(counted)
+        packets=$(packet_count)
         if [ "$packets" = 0 ]; then
             echo "$name: nothing was $what yet"
             exit 1
@@ -283,10 +283,10 @@ case $verb in
         ;;
     delete)
         if [ -n "$delay" ]; then
-            ! there || nft flush table inet "$table"
+            ! table_exists || nft flush table inet "$table"
             delete_queues
         fi
-        if ! there; then
+        if ! table_exists; then
             echo "$name: no table inet $table, nothing to delete"
             exit 0
         fi
@@ -294,8 +294,8 @@ case $verb in
         echo "$name: table inet $table deleted"
         ;;
     open)
-        if there; then
-            echo "$name: table inet $table is there, $(counted) packets $what"
+        if table_exists; then
+            echo "$name: table inet $table is there, $(packet_count) packets $what"
             exit 1
         fi
         if [ -n "$delay" ] && [ -z "$(other_delays)" ] && [ -n "$(queues)" ]; then
@@ -304,14 +304,14 @@ case $verb in
         fi
         path=
         if [ "$side" != clients ]; then
-            patience=1
+            timeout_seconds=1
             outcomes=$(try_peers "$@")
             # One reachable peer is enough: the others may have filters of their own that are removed later.
-            if [ -z "$(named heard)" ]; then
-                echo "$name: no filter, but no connection to $(named silent) on port $between"
+            if [ -z "$(peers_with heard)" ]; then
+                echo "$name: no filter, but no connection to $(peers_with silent) on port $peer_port"
                 exit 1
             fi
-            path=", a peer is reached on port $between"
+            path=", a peer is reached on port $peer_port"
         fi
         echo "$name: no filter$path"
         ;;

@@ -6,20 +6,20 @@
 #   sh guard.sh FOLDER acquire TOKEN LEASE WHO      locks the node for LEASE centiseconds
 #   sh guard.sh FOLDER renew TOKEN LEASE            restarts the lease with LEASE centiseconds, if it has not expired
 #   sh guard.sh FOLDER release TOKEN                releases the lock, if TOKEN holds it
-#   sh guard.sh FOLDER arm HARM TOKEN WITHIN WHAT HEAL CLEAN ALARM
+#   sh guard.sh FOLDER arm FAULT TOKEN WITHIN WHAT HEAL CLEAN TIMER
 #                                                   schedules automatic recovery on the node after WITHIN centiseconds
-#   sh guard.sh FOLDER armed HARM                   exit 0 if automatic recovery is scheduled and its timer is set
-#   sh guard.sh FOLDER inject HARM TOKEN SCRIPT     runs SCRIPT if the lease is valid, drills are not halted and recovery is scheduled
+#   sh guard.sh FOLDER armed FAULT                  exit 0 if automatic recovery is scheduled and its timer is set
+#   sh guard.sh FOLDER inject FAULT TOKEN SCRIPT    runs SCRIPT if the lease is valid, drills are not halted and recovery is scheduled
 #   sh guard.sh FOLDER act TOKEN SECONDS SCRIPT     runs SCRIPT for at most SECONDS, if the lease is valid and drills are not halted
-#   sh guard.sh FOLDER heal HARM SCRIPT             runs the recovery SCRIPT; the fault can never be injected after that. Exits with 76,
+#   sh guard.sh FOLDER heal FAULT SCRIPT            runs the recovery SCRIPT; the fault can never be injected after that. Exits with 76,
 #                                                   without running SCRIPT, if the fault was never armed or the node already recovered
-#   sh guard.sh FOLDER disarm HARM                  deletes the record of a recovered fault; it can never be armed again
-#   sh guard.sh FOLDER watch HARM                   waits for the deadline, then recovers; ALARM starts this
+#   sh guard.sh FOLDER disarm FAULT                 deletes the record of a recovered fault; it can never be armed again
+#   sh guard.sh FOLDER watch FAULT                  waits for the deadline, then recovers; TIMER starts this
 #   sh guard.sh FOLDER open                         prints the armed faults; exit 1 if one of them has not recovered
 #   sh guard.sh FOLDER halt WHY                     recovers all armed faults at once and refuses new ones
 #   sh guard.sh FOLDER resume                       allows drills again after halt
 #
-# ALARM is a script of the site that manages the recovery timer. Its arguments are a command and the fault's id. "set" takes centiseconds as a
+# TIMER is a script of the site that manages the recovery timer. Its arguments are a command and the fault's id. "set" takes centiseconds as a
 # third argument and schedules watch for that time; it returns at once, and the timer outlives the caller. "shows" exits with 0 if the timer is
 # set, and prints it. "ring" makes watch check the deadline again now. "clear" removes the timer.
 #
@@ -28,10 +28,12 @@
 # Recovery works even if the node's disk has no free inode or block, or is read-only. acquire and arm create every file that is needed later.
 # After that, a state changes by deleting a file, and text overwrites what arm wrote. If even that fails, recovery continues.
 #
-#   harms/HARM/armed        arming completed
-#   harms/HARM/injectable   no recovery has started yet
-#   harms/HARM/unhealed     the node has not recovered automatically
-#   harms/HARM/outcome      result of the last automatic recovery attempt
+# All versions of Muster on a node share these files and call each other's timers, so the names of the files and of the timer's commands are fixed:
+#
+#   harms/FAULT/armed       arming completed
+#   harms/FAULT/injectable  no recovery has started yet
+#   harms/FAULT/unhealed    the node has not recovered automatically
+#   harms/FAULT/outcome     result of the last automatic recovery attempt
 #   used                    every fault that was ever armed or recovered here: none of them can be armed again
 #   halted                  why drills are halted; blank if they are not
 set -eu
@@ -107,9 +109,9 @@ lock_node() {
 }
 
 # A separate lock, held only briefly, so that a lease can be renewed during a long injection.
-enter_lease() {
+lock_lease() {
     open_lock 7 "$here/lease"
-    flock -w 5 7 || refuse "the node's lease is being changed by another"
+    flock -w 5 7 || refuse "another process is changing the node's lease"
 }
 
 require_not_halted() {
@@ -120,7 +122,7 @@ require_not_halted() {
     fi
 }
 
-lease_runs() {
+lease_is_valid() {
     holder='' holder_boot='' since=0 until=0 who=''
     [ -s "$here/lock" ] || return 1
     read -r holder holder_boot since until who <"$here/lock"
@@ -130,7 +132,7 @@ lease_runs() {
 
 # require_lease TOKEN: the fencing check. A holder that was suspended past its lease is refused, whether or not another drill holds the lock now.
 require_lease() {
-    if lease_runs; then
+    if lease_is_valid; then
         [ "$holder" = "$1" ] || refuse "the lock is held by another drill: $who"
         return 0
     fi
@@ -143,7 +145,7 @@ seconds_until() {
     [ "$left" -gt 0 ] || left=0
 }
 
-# is_open HARM-FOLDER: exit 0 if the fault may be active. Nothing is injected before arming has completed.
+# is_open FAULT-FOLDER: exit 0 if the fault may be active. Nothing is injected before arming has completed.
 is_open() {
     [ -e "$1/armed" ] && [ -e "$1/unhealed" ]
 }
@@ -158,17 +160,17 @@ mark_used() {
     was_used "$1" || (printf '%s\n' "$1" >>"$here/used") 2>/dev/null || :
 }
 
-# alarm HARM VERB [WORD]: runs the fault's recovery timer script.
-alarm() {
-    rung=$1
+# timer FAULT VERB [WORD]: runs the fault's recovery timer script.
+timer() {
+    timer_fault=$1
     shift
-    [ -s "$rung/alarm" ] || return 1
-    sh "$rung/alarm" "$1" "${rung##*/}" "${2:-}" 7>&- 9>&-
+    [ -s "$timer_fault/alarm" ] || return 1
+    sh "$timer_fault/alarm" "$1" "${timer_fault##*/}" "${2:-}" 7>&- 9>&-
 }
 
 require_armed() {
     is_open "$1" && [ -e "$1/injectable" ] || refuse "its recovery is not armed"
-    alarm "$1" shows >/dev/null 2>&1 || refuse "no recovery timer is running"
+    timer "$1" shows >/dev/null 2>&1 || refuse "no recovery timer is running"
     read -r armed_boot deadline <"$1/deadline"
     now
     [ "$armed_boot" = "$boot" ] && [ "$deadline" -gt "$now" ] || refuse "its recovery deadline has passed"
@@ -197,20 +199,20 @@ recover_unattended() {
     sleep 2
 }
 
-# is_due HARM-FOLDER: exit 0 if its deadline has passed or was set in an earlier boot.
+# is_due FAULT-FOLDER: exit 0 if its deadline has passed or was set in an earlier boot.
 is_due() {
     read -r armed_boot deadline 2>/dev/null <"$1/deadline" || return 0
     now
     [ "$armed_boot" != "$boot" ] || [ "$now" -ge "$deadline" ]
 }
 
-# forget_old HARM-FOLDER: deletes the record of a fault that the node recovered before its last boot or more than a day ago: the Muster that
+# forget_old FAULT-FOLDER: deletes the record of a fault that the node recovered before its last boot or more than a day ago: the Muster that
 # injected it may never ask for it.
 forget_old() {
     [ -e "$1/armed" ] && read -r armed_boot deadline <"$1/deadline" || return 0
     now
     [ "$armed_boot" != "$boot" ] || [ "$now" -gt $((deadline + 8640000)) ] || return 0
-    alarm "$1" clear >/dev/null 2>&1 || return 0
+    timer "$1" clear >/dev/null 2>&1 || return 0
     mark_used "${1##*/}"
     rm -f "$1/armed" && rm -rf "$1" || :
 }
@@ -237,7 +239,7 @@ case $verb in
     acquire)
         lock_node
         require_not_halted
-        if lease_runs; then
+        if lease_is_valid; then
             seconds_until "$until"
             refuse "another drill runs here: $who, since $(((now - since) / 100)) s, until in $left s at the latest"
         fi
@@ -251,20 +253,20 @@ case $verb in
             seconds_until "$deadline"
             refuse "an earlier drill's fault is still open here: $(cat "$fault/what"), recovers by itself in $left s at the latest"
         done
-        enter_lease
+        lock_lease
         now
         put "$here/lock" "$1 $boot $now $((now + $2)) $3"
         echo "locked for $(($2 / 100)) s"
         ;;
     renew)
-        enter_lease
+        lock_lease
         require_not_halted
         require_lease "$1"
         put "$here/lock" "$1 $boot $since $((now + $2)) $who"
         ;;
     release)
-        enter_lease
-        if lease_runs && [ "$holder" = "$1" ]; then
+        lock_lease
+        if lease_is_valid && [ "$holder" = "$1" ]; then
             rm -f "$here/lock"
         fi
         ;;
@@ -289,7 +291,7 @@ case $verb in
         now
         put "$fault/deadline" "$boot $((now + $3))"
         sync "$fault/heal" "$fault/clean" "$fault/alarm" "$fault/deadline" "$fault" "$here/harms"
-        alarm "$fault" set "$3"
+        timer "$fault" set "$3"
         # Written last, and synced before anything can be injected: the caller or the node's power may fail at any point during arming.
         put "$fault/armed" "$now"
         sync "$fault/armed" "$fault"
@@ -297,7 +299,7 @@ case $verb in
     armed)
         fault=$here/harms/$1
         rounds=100
-        until shown=$(alarm "$fault" shows 2>&1); do
+        until shown=$(timer "$fault" shows 2>&1); do
             rounds=$((rounds - 1))
             [ "$rounds" -gt 0 ] && [ -d "$fault" ] || refuse "no recovery timer is running${shown:+: $shown}"
             sleep 0.02
@@ -334,7 +336,7 @@ case $verb in
             echo
             exit 76
         fi
-        unmark "$fault/injectable" || echo "it cannot be noted in $fault that this was healed" >&2
+        unmark "$fault/injectable" || echo "cannot record the recovery in $fault" >&2
         sh -c "$2" 9>&-
         ;;
     disarm)
@@ -344,12 +346,12 @@ case $verb in
         if is_open "$fault" && [ -e "$fault/injectable" ]; then
             refuse "its recovery has not run, or could not be recorded"
         fi
-        response=$(alarm "$fault" clear 2>&1) || [ ! -s "$fault/alarm" ] ||
-            refuse "its alarm is not cleared: $(printf '%s\n' "$response" | tail -n 1)"
+        response=$(timer "$fault" clear 2>&1) || [ ! -s "$fault/alarm" ] ||
+            refuse "cannot remove the recovery timer: $(printf '%s\n' "$response" | tail -n 1)"
         mark_used "$1"
         # Deletes the marker of an open fault first, because this command may be interrupted.
         response=$(rm -f "$fault/armed" 2>&1 && rm -rf "$fault" 2>&1) ||
-            refuse "it cannot be forgotten: $(printf '%s\n' "$response" | tail -n 1)"
+            refuse "cannot delete the record of the fault: $(printf '%s\n' "$response" | tail -n 1)"
         echo "disarmed"
         ;;
     watch)
@@ -392,7 +394,7 @@ case $verb in
         for fault in "$here"/harms/*; do
             is_open "$fault" || continue
             if write_over "$fault/deadline" "$boot 0"; then
-                alarm "$fault" ring || :
+                timer "$fault" ring || :
             else
                 # The deadline cannot be changed, so recovery starts now.
                 setsid sh "$0" "$here" heal-now "${fault##*/}" </dev/null >/dev/null 2>&1 7>&- 9>&- &

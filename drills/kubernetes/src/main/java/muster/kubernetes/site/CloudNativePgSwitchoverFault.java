@@ -30,7 +30,7 @@ public record CloudNativePgSwitchoverFault(ApiServers api, String namespace, Str
     @Override
     public FaultScripts scripts(ShellCommand command, ManagedServer from, ManagedServer to) {
         return new FaultScripts(
-                command.with("leads", from.pod().name(), from.pod().api()),
+                command.with("is-primary", from.pod().name(), from.pod().api()),
                 command.with("moved").with(ManagedServer.describe(from, to)),
                 command.with("return").with(from.describe()),
                 command.with("serves").with(from.describe()));

@@ -47,7 +47,7 @@ final class NodeScripts {
             "recovery-timer.sh",
             "grpc.sh",
             "k3s-member.sh",
-            "joins.sh",
+            "can-rejoin.sh",
             "k3s-disk.sh",
             "lost-disk.sh",
             "containers.sh",

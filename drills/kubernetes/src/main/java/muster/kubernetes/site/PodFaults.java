@@ -48,23 +48,20 @@ final class PodFaults {
                 () -> access.shell(servers.getFirst().pod().node()));
     }
 
-    /**
-     * Returns the scripts for a fault. Uses the old verbs of {@code server.sh}, because pods that were deployed
-     * with an earlier version of Muster support only those.
-     */
+    /** Returns the scripts for a fault. */
     FaultScripts scripts(ResolvedFault fault) {
         Member member = fault.member();
         return switch (fault) {
-            case ResolvedFault.Kill _ -> scripts(member, "kill", "gone", "rejoin", "well");
-            case ResolvedFault.Terminate _ -> scripts(member, "terminate", "gone", "rejoin", "well");
-            case ResolvedFault.Pause _ -> scripts(member, "pause", "stands", "resume", "well");
+            case ResolvedFault.Kill _ -> scripts(member, "kill", "is-down", "rejoin", "is-healthy");
+            case ResolvedFault.Terminate _ -> scripts(member, "terminate", "is-down", "rejoin", "is-healthy");
+            case ResolvedFault.Pause _ -> scripts(member, "pause", "is-paused", "resume", "is-healthy");
             case ResolvedFault.ByHand _ ->
                 new FaultScripts(
                         ShellCommand.of("true"),
                         ShellCommand.of("true"),
                         nodeScripts.command(SCRIPT).with("restore", pod(member).uid(), member.name()),
                         recovering(member, "answers"));
-            case ResolvedFault.LoseData _ -> scripts(member, "lose", "lost", "whole", "restored");
+            case ResolvedFault.LoseData _ -> scripts(member, "lose", "lost", "rejoin-and-clean", "restored");
             case ResolvedFault.Impair impair -> thenRejoin(member, filters.impair(impair, others(member)));
             case ResolvedFault.Cut cut -> thenRejoin(member, filters.cut(cut));
             case ResolvedFault.LoseNode _ -> node.lose(member, others(member));
@@ -106,9 +103,9 @@ final class PodFaults {
     RetainedData retainedData(Member member) {
         return new RetainedData(
                 new Member(member.name(), member.node(), server(member).retainedServer()),
-                since -> verb(member, "remains", since),
-                copy -> verb(member, "remains-serve", copy),
-                verb(member, "remains-end"));
+                since -> verb(member, "copies-since", since),
+                copy -> verb(member, "serve-copy", copy),
+                verb(member, "stop-serving-copy"));
     }
 
     private FaultScripts configure(ResolvedFault.Configure configure) {
@@ -118,7 +115,7 @@ final class PodFaults {
                 verb(member, "configure", lines),
                 verb(member, "configured", lines),
                 recovering(member, "unconfigure"),
-                recovering(member, "plain"));
+                recovering(member, "is-unconfigured"));
     }
 
     private FaultScripts scripts(Member member, String inject, String verifyInjected, String recover, String clean) {
@@ -134,7 +131,7 @@ final class PodFaults {
                 filter.inject(),
                 filter.verifyInjected(),
                 filter.recover().and(recovering(member, "rejoin")),
-                filter.verifyRecovered().and(recovering(member, "well")));
+                filter.verifyRecovered().and(recovering(member, "is-healthy")));
     }
 
     private ShellCommand injecting(Member member, String verb) {

@@ -25,13 +25,13 @@
 # Prints what was done or seen.
 set -eu
 export LC_ALL=C
-verb=$1 node=$2 data=$3 id=$4 word=${5:-}
+verb=$1 node=$2 data=$3 id=$4 argument=${5:-}
 certificates=$data/server/tls/etcd
 database=$data/server/db/etcd
 flag=$data/server/db/reset-flag
 copy=$data/server/db/muster-recovery-$id
 home=/var/lib/muster
-taken=$home/recovery
+reservation=$home/recovery
 # Exists on the server that is reset: the journal cursor from before the reset.
 reset_began=$home/recovery-reset
 # Exists on a server that was stopped before the recovery, and not by a drill.
@@ -61,8 +61,8 @@ uptime_seconds() {
     echo "${up%.*}"
 }
 
-# ask PATH BODY: prints the response of this node's member, which responds without a quorum too.
-ask() {
+# etcd_request PATH BODY: prints the response of this node's member, which responds without a quorum too.
+etcd_request() {
     printf '%s' "$2" | curl --silent --show-error --max-time "${limit:-3}" --cacert "$certificates/server-ca.crt" \
         --cert "$certificates/client.crt" --key "$certificates/client.key" --data-binary @- "https://127.0.0.1:2382/v3/$1" 2>/dev/null || :
 }
@@ -72,7 +72,7 @@ field() {
     printf '%s\n' "$2" | tr ',{}' '\n\n\n' | sed -n "s/^ *\"$1\":\"\{0,1\}\([^\"]*\)\"\{0,1\}\$/\1/p" | head -n 1
 }
 
-say() {
+print_fact() {
     [ -z "$2" ] || printf '%s %s\n' "$1" "$2"
 }
 
@@ -81,7 +81,7 @@ bytes() {
 }
 
 serves() {
-    case $(ask kv/range '{"key":"L211c3Rlci9zZXJ2ZWQ=","count_only":true}') in
+    case $(etcd_request kv/range '{"key":"L211c3Rlci9zZXJ2ZWQ=","count_only":true}') in
         *'"revision"'*) return 0 ;;
         *) return 1 ;;
     esac
@@ -91,8 +91,8 @@ log_excerpt() {
     journalctl --unit=k3s --lines=3 --output=cat --no-pager 2>/dev/null | cut -c 1-200 | tr '\n' ' '
 }
 
-require_taken() {
-    [ "$(cat "$taken" 2>/dev/null)" = "$id" ] || fail "is not taken for this recovery"
+require_reserved() {
+    [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || fail "is not reserved for this recovery"
 }
 
 release_hold() {
@@ -140,7 +140,7 @@ run_with() {
     extra=$1
     shift
     command=$(own_command)
-    [ -n "$command" ] || fail "systemd does not tell how k3s is started"
+    [ -n "$command" ] || fail "cannot read ExecStart of the k3s unit"
     for each; do
         [ "$(printf '%s\n' "$each" | wc -l)" = 1 ] || fail "k3s takes no argument of several lines: $each"
         command="$command \"$(printf '%s\n' "$each" | sed 's/[\\"]/\\&/g; s/%/%%/g; s/\$/$$/g')\""
@@ -178,7 +178,7 @@ await_reset() {
     if [ -z "$closing" ]; then
         response=$(log_excerpt)
         [ -e "$flag" ] || rm -f "$reset_began"
-        fail "the reset did not say its closing line: $response"
+        fail "K3s did not log that the reset succeeded: $response"
     fi
     echo "$node: \"$closing…\""
 }
@@ -186,50 +186,50 @@ await_reset() {
 case $verb in
     survey)
         main_process
-        say unit "$(systemctl is-active k3s || :)"
-        say process "$pid"
-        [ ! -d "$database/member/wal" ] || say wal yes
-        [ ! -e "$flag" ] || say flag yes
-        [ ! -e "$reset_began" ] || say reset yes
-        say taken "$(cat "$taken" 2>/dev/null || :)"
-        say database "$(bytes "$database")"
-        say snapshots "$(bytes "$data/server/db/snapshots")"
-        say room "$(df --output=avail -B1 "$data/server" 2>/dev/null | tail -n 1 | tr -d ' ')"
-        command -v curl >/dev/null || say nocurl yes
-        status=$(ask maintenance/status '{}')
-        say term "$(field raftTerm "$status")"
-        say index "$(field raftIndex "$status")"
+        print_fact unit "$(systemctl is-active k3s || :)"
+        print_fact process "$pid"
+        [ ! -d "$database/member/wal" ] || print_fact wal yes
+        [ ! -e "$flag" ] || print_fact flag yes
+        [ ! -e "$reset_began" ] || print_fact reset yes
+        print_fact taken "$(cat "$reservation" 2>/dev/null || :)"
+        print_fact database "$(bytes "$database")"
+        print_fact snapshots "$(bytes "$data/server/db/snapshots")"
+        print_fact room "$(df --output=avail -B1 "$data/server" 2>/dev/null | tail -n 1 | tr -d ' ')"
+        command -v curl >/dev/null || print_fact nocurl yes
+        status=$(etcd_request maintenance/status '{}')
+        print_fact term "$(field raftTerm "$status")"
+        print_fact index "$(field raftIndex "$status")"
         revision=$(field revision "$status")
         # Without a quorum etcd does not return its revision, but its metrics still report it.
         [ -n "$revision" ] || revision=$(curl --silent --max-time 2 http://127.0.0.1:2381/metrics 2>/dev/null |
             awk '$1 == "etcd_debugging_mvcc_current_revision" { printf "%.0f", $2 }' || :)
-        say revision "$revision"
-        say learner "$(field isLearner "$status")"
-        [ -z "$status" ] || say leader "$(field leader "$status")"
-        voters=$(ask cluster/member/list '{"linearizable":false}' | tr '{' '\n' | grep '"peerURLs"' | grep -vc '"isLearner":true' || :)
-        [ "$voters" = 0 ] || say voters "$voters"
-        ! serves || say serves yes
+        print_fact revision "$revision"
+        print_fact learner "$(field isLearner "$status")"
+        [ -z "$status" ] || print_fact leader "$(field leader "$status")"
+        voters=$(etcd_request cluster/member/list '{"linearizable":false}' | tr '{' '\n' | grep '"peerURLs"' | grep -vc '"isLearner":true' || :)
+        [ "$voters" = 0 ] || print_fact voters "$voters"
+        ! serves || print_fact serves yes
         ;;
     log)
-        file=$(find "$database/member/wal" -name '*.wal' | sort -r | sed -n "${word%.*}p")
-        [ -z "$file" ] || [ "$(stat -c %s "$file")" -le $((${word#*.} * (5 << 20))) ] ||
-            dd if="$file" bs=5M skip="${word#*.}" count=1 2>/dev/null | gzip -1 | base64 -w 0
+        file=$(find "$database/member/wal" -name '*.wal' | sort -r | sed -n "${argument%.*}p")
+        [ -z "$file" ] || [ "$(stat -c %s "$file")" -le $((${argument#*.} * (5 << 20))) ] ||
+            dd if="$file" bs=5M skip="${argument#*.}" count=1 2>/dev/null | gzip -1 | base64 -w 0
         ;;
     keys)
         limit=60
-        ask kv/range '{"key":"AA==","range_end":"AA==","keys_only":true,"serializable":true}' | tr '{' '\n' |
+        etcd_request kv/range '{"key":"AA==","range_end":"AA==","keys_only":true,"serializable":true}' | tr '{' '\n' |
             sed -n 's/.*"key":"\([^"]*\)".*"mod_revision":"\([0-9]*\)".*/\2 \1/p'
         ;;
     stop)
         mkdir -p "$home"
-        other=$(cat "$taken" 2>/dev/null || :)
-        [ -z "$other" ] || [ "$other" = "$id" ] || fail "is taken for another recovery, $other"
+        other=$(cat "$reservation" 2>/dev/null || :)
+        [ -z "$other" ] || [ "$other" = "$id" ] || fail "is reserved for another recovery, $other"
         if [ -z "$other" ]; then
             rm -f "$was_stopped"
             ! stopped_by_others || : >"$was_stopped"
         fi
-        printf '%s\n' "$id" >"$taken"
-        sync "$taken" "$home"
+        printf '%s\n' "$id" >"$reservation"
+        sync "$reservation" "$home"
         # A suspended k3s (SIGSTOP) would not handle the stop signal.
         main_process
         [ -z "$pid" ] || kill -CONT "$pid" 2>/dev/null || :
@@ -250,7 +250,7 @@ case $verb in
         require_down
         ;;
     copy)
-        require_taken
+        require_reserved
         require_down
         if [ ! -d "$copy" ]; then
             needed=$(($(bytes "$database" | grep . || echo 0) + $(bytes "$snapshots" | grep . || echo 0)))
@@ -268,7 +268,7 @@ case $verb in
         echo "$node: $(bytes "$copy") bytes, in $copy"
         ;;
     reset)
-        require_taken
+        require_reserved
         main_process
         if [ -s "$reset_began" ] && { [ -e "$flag" ] || { [ -e "$settings" ] && [ -n "$pid" ]; }; }; then
             # This recovery's reset is running or done.
@@ -280,17 +280,17 @@ case $verb in
         require_down
         [ ! -e "$flag" ] || fail "was reset before ($flag): K3s refuses a second time; systemctl start k3s"
         [ -d "$copy" ] || fail "there is no copy of its data, so that it is not reset"
-        [ -z "$word" ] || [ -f "$word" ] || fail "there is no snapshot $word"
+        [ -z "$argument" ] || [ -f "$argument" ] || fail "there is no snapshot $argument"
         journalctl --unit=k3s --lines=0 --show-cursor --no-pager | sed -n 's/^-- cursor: //p' >"$reset_began"
         sync "$reset_began" "$home"
         config_without_server
         run_with "Restart=no
 Environment=K3S_CONFIG_FILE=$config
-" --cluster-reset ${word:+"--cluster-reset-restore-path=$word"}
+" --cluster-reset ${argument:+"--cluster-reset-restore-path=$argument"}
         await_reset
         ;;
     start)
-        require_taken
+        require_reserved
         drop_settings
         main_process
         if [ -z "$pid" ]; then
@@ -299,7 +299,7 @@ Environment=K3S_CONFIG_FILE=$config
         fi
         give_up=$(($(uptime_seconds) + 120))
         revision=
-        until status=$(ask maintenance/status '{}') && [ "$(field leader "$status")" != 0 ] && [ -n "$(field leader "$status")" ] && serves; do
+        until status=$(etcd_request maintenance/status '{}') && [ "$(field leader "$status")" != 0 ] && [ -n "$(field leader "$status")" ] && serves; do
             [ -n "$revision" ] || revision=$(field revision "$status")
             [ "$(uptime_seconds)" -lt "$give_up" ] || fail "etcd does not serve after 120 s: $(log_excerpt)"
             sleep 0.2
@@ -308,7 +308,7 @@ Environment=K3S_CONFIG_FILE=$config
         echo "$node: etcd serves, at revision $revision"
         ;;
     aside)
-        require_taken
+        require_reserved
         require_down
         [ ! -e "$reset_began" ] || fail "is the server that was reset: its data is never moved"
         if [ -e "$away/etcd" ]; then
@@ -322,19 +322,19 @@ Environment=K3S_CONFIG_FILE=$config
             sync "$data/server/db"
         fi
         if [ -e "$database-muster-$id" ]; then
-            echo "$node: its database lies in $database-muster-$id"
+            echo "$node: its database was moved to $database-muster-$id"
         else
             echo "$node: has no database"
         fi
         ;;
     join)
-        require_taken
-        [ ! -e "$reset_began" ] || fail "is the server that was reset: it joins nobody"
+        require_reserved
+        [ ! -e "$reset_began" ] || fail "is the server that was reset: it cannot join another server"
         main_process
-        [ -n "$pid" ] || run_with '' --server "https://$word:6443"
+        [ -n "$pid" ] || run_with '' --server "https://$argument:6443"
         # K3s removes a learner that makes no progress for five minutes (k3s-io/k3s, pkg/etcd).
         give_up=$(($(uptime_seconds) + 280))
-        until status=$(ask maintenance/status '{}') && [ -n "$(field leader "$status")" ] && [ "$(field leader "$status")" != 0 ] &&
+        until status=$(etcd_request maintenance/status '{}') && [ -n "$(field leader "$status")" ] && [ "$(field leader "$status")" != 0 ] &&
             [ "$(field isLearner "$status")" != true ]; do
             main_process
                 [ "$(uptime_seconds)" -lt "$give_up" ] || fail "no voter after 280 s: $(log_excerpt)"
@@ -345,20 +345,20 @@ Environment=K3S_CONFIG_FILE=$config
         echo "$node: is a voter, in term $(field raftTerm "$status")"
         ;;
     clear)
-        [ "$(cat "$taken" 2>/dev/null)" = "$id" ] || exit 0
+        [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || exit 0
         drop_settings
-        rm -f "$reset_began" "$taken" "$was_stopped"
+        rm -f "$reset_began" "$reservation" "$was_stopped"
         for each in "$data"/server/db/muster-recovery-drill-* "$database"-muster-drill-*; do
             case $id:$each in
                 drill-*:*"-$id") ;;
                 drill-*) rm -rf "$each" ;;
             esac
         done
-        echo "$node: nothing is left but its copies"
+        echo "$node: cleaned up; the backup copies are kept"
         ;;
     drop)
-        [ "$(cat "$taken" 2>/dev/null)" = "$id" ] || exit 0
-        [ ! -e "$reset_began" ] || fail "was reset: the recovery can only go on"
+        [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || exit 0
+        [ ! -e "$reset_began" ] || fail "was reset: the recovery cannot be cancelled"
         main_process
         if [ -z "$pid" ] && [ -e "$away/etcd" ] && [ ! -e "$database" ]; then
             mv "$away/etcd" "$database"
@@ -370,15 +370,15 @@ Environment=K3S_CONFIG_FILE=$config
         else
             systemctl reset-failed k3s 2>/dev/null || :
             systemctl start --no-block k3s
-            echo "$node: goes on as it was"
+            echo "$node: started again with its former data"
         fi
         # Releases the server last, so that this step can be repeated.
-        rm -f "$taken" "$was_stopped"
+        rm -f "$reservation" "$was_stopped"
         sync "$home"
         ;;
     snapshot)
         find "$snapshots" -name "$drill_snapshot-*" -type f -delete 2>/dev/null || :
-        response=$(k3s etcd-snapshot save --name "$drill_snapshot" 2>&1) || fail "no snapshot is saved: $(printf '%s\n' "$response" | tail -n 1 | cut -c 1-200)"
+        response=$(k3s etcd-snapshot save --name "$drill_snapshot" 2>&1) || fail "cannot save a snapshot: $(printf '%s\n' "$response" | tail -n 1 | cut -c 1-200)"
         file=$(newest_saved)
         [ -n "$file" ] || fail "a snapshot was saved, and none is in $snapshots"
         echo "$node: saved $file, $(bytes "$file") bytes"
@@ -387,7 +387,7 @@ Environment=K3S_CONFIG_FILE=$config
         file=$(newest_saved)
         [ -n "$file" ] || fail "no drill has saved a snapshot in $snapshots"
         age=$(($(date +%s) - $(stat -c %Y "$file")))
-        [ "$age" -lt 900 ] || fail "the snapshot $file is $((age / 60)) min old: a drill goes back to none that is older than 15"
+        [ "$age" -lt 900 ] || fail "the snapshot $file is $((age / 60)) min old: a drill restores only snapshots of the last 15 min"
         echo "$file"
         ;;
     *)

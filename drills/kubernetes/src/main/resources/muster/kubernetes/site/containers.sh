@@ -33,7 +33,7 @@ first_processes() {
 }
 
 # Leaves out processes that have exited but were not yet reaped (zombies).
-living() {
+running_processes() {
     for process in $(first_processes); do
         case $(sed 's/^.*) //; s/ .*//' "/proc/$process/stat" 2>/dev/null) in '' | Z | X) ;; *) echo "$process" ;; esac
     done
@@ -43,7 +43,7 @@ case $verb in
     kill)
         killed=0
         rounds=20
-        while left=$(living) && [ -n "$left" ] && [ "$rounds" -gt 0 ]; do
+        while left=$(running_processes) && [ -n "$left" ] && [ "$rounds" -gt 0 ]; do
             # shellcheck disable=SC2086 # numbers
             kill -KILL $left 2>/dev/null || :
             [ "$killed" != 0 ] || killed=$(echo "$left" | wc -l)
@@ -53,7 +53,7 @@ case $verb in
         echo "$node: SIGKILL sent to the first processes of $killed containers"
         ;;
     ended)
-        left=$(living | wc -l)
+        left=$(running_processes | wc -l)
         if [ "$left" != 0 ]; then
             echo "$node: $left containers run"
             exit 1

@@ -38,9 +38,9 @@ rpc() {
 newline='
 '
 
-# listed: prints the members in $answer, one per line: the member id in octal escapes as received, true if it is a learner, its name or -, and its
+# decode_members: prints the members in $answer, one per line: the member id in octal escapes as received, true if it is a learner, its name or -, and its
 # peer URL.
-listed() {
+decode_members() {
     printf '%s\n' "$answer" | awk '
         NF { byte[n++] = $1 }
         function number(  v, s, b) {

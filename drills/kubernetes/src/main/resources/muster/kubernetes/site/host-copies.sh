@@ -128,7 +128,7 @@ trial_begin() {
     login "$@"
     as_owner mkdir "$copy" 2>/dev/null || { mkdir "$copy" && chown --reference="$data" "$copy"; }
     response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-password 2>&1) ||
-        cannot_try "no copy can be made: $(reason)"
+        cannot_try "no copy can be made: $(failure_reason)"
     start_copy "$(cat "$record/superuser")" || cannot_try "no server starts on a copy: $(tail -n 1 "$trial/log")"
 }
 

@@ -7,7 +7,7 @@ fail() {
 }
 
 # Prints why a program failed. The last line of its output may be about cleaning up.
-reason() {
+failure_reason() {
     printf '%s\n' "$response" | grep -m 1 'error: ' || printf '%s\n' "$response" | tail -n 1
 }
 
@@ -64,7 +64,7 @@ space() {
     if find_server "$1"; then
         data=$(readlink "/proc/$pid/cwd")
     elif [ -e "$record/complete" ]; then
-        recall
+        load_facts
     else
         no_server "$1"
     fi
@@ -106,8 +106,8 @@ manager() {
     done | head -n 1
 }
 
-# suits PORT: refuses a server into which no fault can be injected, because something else would start it again, or nothing could.
-suits() {
+# supports_faults PORT: refuses a server into which no fault can be injected, because something else would start it again, or nothing could.
+supports_faults() {
     find_server "$1" || no_server "$1"
     manages=$(manager)
     [ -z "$manages" ] || refuse "${manages##*/} manages PostgreSQL and would interfere: Muster injects no faults beside it"
@@ -124,7 +124,7 @@ suits() {
 }
 
 # Records the facts about the running server.
-learn() {
+record_facts() {
     data=$(readlink "/proc/$pid/cwd")
     program=$(readlink "/proc/$pid/exe")
     program=${program%' (deleted)'}
@@ -157,13 +157,13 @@ learn() {
     # Without this file, the server is a primary that no step has changed. A recorded copy belongs to an earlier reconciliation.
     [ -e "$data/standby.signal" ] || rm -f "$record/kept"
     write complete yes
-    recall
+    load_facts
     for each in primary_slot_name primary_conninfo; do
         write "$each" "$(start_with -C "$each")"
     done
 }
 
-recall() {
+load_facts() {
     [ -e "$record/complete" ] || fail "nothing is known about its PostgreSQL server, which does not run: start it"
     data=$(cat "$record/data")
     program=$(cat "$record/program")
@@ -208,11 +208,11 @@ require_space() {
 check() {
     if find_server "$1"; then
         # A server that hold started has other arguments than the original one.
-        [ "$(cat "$record/held" 2>/dev/null)" = "$pid" ] || learn
+        [ "$(cat "$record/held" 2>/dev/null)" = "$pid" ] || record_facts
     elif [ ! -e "$record/complete" ]; then
         no_server "$1"
     fi
-    recall
+    load_facts
     require_space "$2"
     echo "$host: $data, $(megabytes "$free") free"
 }

@@ -28,9 +28,9 @@ cd /
 verb=$1
 host=$2
 shift 2
-kit=$(dirname "$0")
-for each in facts copies rejoin; do . "$kit/host-$each.sh"; done
-. "$kit/unit-hold.sh"
+scripts=$(dirname "$0")
+for each in facts copies rejoin; do . "$scripts/host-$each.sh"; done
+. "$scripts/unit-hold.sh"
 hold=/var/lib/muster/hold-postgres
 # The server was stopped or suspended by a fault, and was not seen running since.
 fault=$record/fault
@@ -138,20 +138,20 @@ ask_peer() {
     )
 }
 
-# Sets rival to another server that is a primary, and mute to those that do not answer and may be one. A server that does not run refuses connections,
+# Sets other_primary to another server that is a primary, and unresponsive to those that do not answer and may be one. A server that does not run refuses connections,
 # but may have been promoted before it ended.
 survey_servers() {
-    rival=
-    mute=
+    other_primary=
+    unresponsive=
     for each in "$record"/peers/*; do
         # There is no other server.
         [ -e "$each" ] || continue
         other=${each##*/}
         if answer=$(ask_peer "$other"); then
-            [ "$answer" != off ] || rival=$other
+            [ "$answer" != off ] || other_primary=$other
         else
             case $answer in *'Connection refused'*) [ -e "$promotion_allowed" ] || continue ;; esac
-            mute="$mute $other"
+            unresponsive="$unresponsive $other"
         fi
     done
 }
@@ -161,8 +161,8 @@ survey_until_settled() {
     give_up=$(($(date +%s) + 15))
     while :; do
         survey_servers
-        [ -z "$rival" ] || return 0
-        [ -n "$mute" ] || [ -e "$promotion_allowed" ] || return 0
+        [ -z "$other_primary" ] || return 0
+        [ -n "$unresponsive" ] || [ -e "$promotion_allowed" ] || return 0
         [ "$(date +%s)" -lt "$give_up" ] || return 0
         sleep 0.3
     done
@@ -183,7 +183,7 @@ start_unit() {
     done
 }
 
-start_as_it_was() {
+start_in_last_role() {
     if [ -e "$read_only" ]; then
         stop
         rm -f "$data/standby.signal"
@@ -211,40 +211,40 @@ end_suspended() {
     await_no_process 10 || fail "the suspended processes of $service do not end"
 }
 
-come_back() {
+recover() {
     if [ ! -e "$fault" ]; then
         release_hold
         echo "$host: nothing was done to $service"
         return 0
     fi
     if is_standby; then
-        start_as_it_was
+        start_in_last_role
         return 0
     fi
     survey_until_settled
-    if [ -n "$rival" ]; then
+    if [ -n "$other_primary" ]; then
         become_standby
     elif [ ! -e "$hold" ] && [ ! -e "$data/standby.signal" ] && [ -n "$(main_process)" ]; then
         # It runs as the primary already: an earlier attempt started it, or a person promoted it.
         rm -f "$joins" "$read_only"
-        start_as_it_was
+        start_in_last_role
     elif [ -e "$joins" ]; then
         former="$(cat "$joins"), which was the primary, does not answer as one"
         [ -e "$data/PG_VERSION" ] || fail "its data is incomplete, and $former; the former data is in $(cat "$record/kept")"
         start_read_only "it runs read-only, because $former"
-    elif [ -n "$mute" ]; then
-        start_read_only "it runs read-only, because$mute does not answer and may be the primary now"
+    elif [ -n "$unresponsive" ]; then
+        start_read_only "it runs read-only, because$unresponsive does not answer and may be the primary now"
     else
-        start_as_it_was
+        start_in_last_role
     fi
 }
 
 become_standby() {
     ! is_suspended || end_suspended
     # In its own process, because a condition would disable set -e in functions.
-    if ! response=$(sh "$0" join "$host" "$rival" 2>&1); then
+    if ! response=$(sh "$0" join "$host" "$other_primary" 2>&1); then
         [ -e "$data/PG_VERSION" ] || fail "$response"
-        start_read_only "it runs read-only and is no standby of $rival yet: $response"
+        start_read_only "it runs read-only and is no standby of $other_primary yet: $response"
     fi
     printf '%s\n' "$response"
 }
@@ -277,7 +277,7 @@ join() {
 stopped_by_others() {
     [ ! -e "$fault" ] && [ -z "$(processes)" ] || return 1
     case $(systemctl show --property=ActiveState --value "$service") in inactive | failed) ;; *) return 1 ;; esac
-    echo "$host: $service was stopped, and not by Muster: it stays so"
+    echo "$host: $service was stopped, and not by Muster: it stays stopped"
 }
 
 require_answer() {
@@ -301,8 +301,8 @@ returned() {
     if ! is_standby; then
         role=primary
         survey_servers
-        [ ! -e "$read_only" ] || fail "runs read-only:${rival:+ $rival is the primary}${mute:+$mute does not answer and may be the primary}"
-        [ -z "$rival" ] || fail "is a primary, and so is $rival"
+        [ ! -e "$read_only" ] || fail "runs read-only:${other_primary:+ $other_primary is the primary}${unresponsive:+$unresponsive does not answer and may be the primary}"
+        [ -z "$other_primary" ] || fail "is a primary, and so is $other_primary"
     fi
     rm -f "$fault" "$promotion_allowed" 2>/dev/null || :
     echo "$host: $service runs as a $role and accepts connections on port $port"
@@ -357,7 +357,7 @@ if [ ! -e "$record/complete" ] && [ ! -e "$hold" ]; then
             ;;
     esac
 fi
-recall
+load_facts
 address=$(cat "$record/address")
 port=$(cat "$record/port")
 settings=/etc/systemd/system/$service.d/muster-hold.conf
@@ -373,7 +373,7 @@ case $verb in
         # Two recoveries must not change the server at the same time. The processes that they start keep this lock.
         exec 8<"$record"
         flock 8
-        come_back
+        recover
         ;;
     join) join "$1" ;;
     returned) returned ;;

@@ -111,7 +111,7 @@ copy_of() {
     [ -z "$wal" ] || find "$wal" -mindepth 1 -delete
     if ! response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$new" ${wal:+"--waldir=$wal"} --wal-method=stream --checkpoint=fast \
         --slot="$slot" --no-password 2>&1); then
-        fail "pg_basebackup failed: $(reason)"
+        fail "pg_basebackup failed: $(failure_reason)"
     fi
     move_back "$new"
     echo 'pg_basebackup copied the data'

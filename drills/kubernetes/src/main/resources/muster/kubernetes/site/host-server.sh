@@ -2,30 +2,30 @@
 # Turns a PostgreSQL server on a plain host into a standby of another server, step by step. Runs as root. Each step can be repeated.
 # Paths, the account and the systemd service are read from the running server, and recorded for the steps that need them while it is stopped.
 #
-#   facts HOST PORT               prints facts about the server on this port, one "name value" per line; changes nothing
-#   space HOST PORT               prints the least free space, in bytes, of the server's file systems, and the folder there
-#   suits HOST PORT               prints the systemd service and the bytes of the server; fails if no fault can be injected into it; changes nothing
-#   remember HOST PORT            records these facts for host-postgres.sh
+#   facts HOST PORT                     prints facts about the server on this port, one "name value" per line; changes nothing
+#   space HOST PORT                     prints the least free space, in bytes, of the server's file systems, and the folder there
+#   supports_faults HOST PORT           prints the systemd service and the bytes of the server; fails if no fault can be injected into it; changes nothing
+#   remember HOST PORT                  records these facts for host-postgres.sh
 #   peer HOST NAME SLOT LINES LOGIN...  records how this server logs in at another one for replication, with its slot and settings there
-#   check HOST PORT BYTES         records these facts; fails if a later step could not work; BYTES is the size of the other server's data
-#   way HOST PORT ADDRESS...      prints the first of these addresses at which another server accepts connections
-#   reaches HOST MODE LOGIN...    exit 0 if another server accepts the login; MODE is sql to print a database, or replication to print IDENTIFY_SYSTEM
-#   end HOST                      shuts the server down; it cannot start as a primary afterwards
-#   keep-as HOST NAME             copies its data, with WAL and tablespaces, to a directory of this name next to it, and prints the path
-#   recorded HOST NAME            prints one of the recorded facts, such as primary_conninfo; exit 1 if there is none
-#   hold HOST                     starts the server read-only, without a primary
-#   rewind-to HOST MODE LOGIN...  runs pg_rewind; MODE is run or dry-run; exit 9 if pg_rewind refuses or fails
-#   copy-of HOST SLOT LOGIN...    replaces the data by a pg_basebackup that uses this replication slot
-#   standby-of HOST LINE...       starts the server as a standby with these lines in postgresql.auto.conf
-#   runs HOST                     prints the progress of recovery; exit 1 and the end of the server's log if it does not run
-#   forget HOST                   deletes the recorded facts
-#   kept HOST                     prints the name and the size of each copy next to the data of the running servers
-#   delete-kept HOST NAME         deletes such a copy
-#   open HOST ROLE NAME [WORD...]  runs psql with these arguments on a read-only server that has the data of such a copy
-#   trial-begin HOST ROLE LOGIN...  starts a throw-away server without a network on a copy of the primary's data; exit 9 if that is impossible
-#   trial-add HOST FILE TEXT      appends to a compressed file; TEXT is in base64
-#   trial-run HOST DATABASE FILE  runs this file with psql
-#   trial-end HOST                stops that server and deletes its data
+#   check HOST PORT BYTES               records these facts; fails if a later step could not work; BYTES is the size of the other server's data
+#   find_address HOST PORT ADDRESS...   prints the first of these addresses at which another server accepts connections
+#   reaches HOST MODE LOGIN...          exit 0 if another server accepts the login; MODE is sql to print a database, or replication to print IDENTIFY_SYSTEM
+#   end HOST                            shuts the server down; it cannot start as a primary afterwards
+#   keep-as HOST NAME                   copies its data, with WAL and tablespaces, to a directory of this name next to it, and prints the path
+#   recorded HOST NAME                  prints one of the recorded facts, such as primary_conninfo; exit 1 if there is none
+#   hold HOST                           starts the server read-only, without a primary
+#   rewind-to HOST MODE LOGIN...        runs pg_rewind; MODE is run or dry-run; exit 9 if pg_rewind refuses or fails
+#   copy-of HOST SLOT LOGIN...          replaces the data by a pg_basebackup that uses this replication slot
+#   standby-of HOST LINE...             starts the server as a standby with these lines in postgresql.auto.conf
+#   runs HOST                           prints the progress of recovery; exit 1 and the end of the server's log if it does not run
+#   forget HOST                         deletes the recorded facts
+#   kept HOST                           prints the name and the size of each copy next to the data of the running servers
+#   delete-kept HOST NAME               deletes such a copy
+#   open HOST ROLE NAME [WORD...]       runs psql with these arguments on a read-only server that has the data of such a copy
+#   trial-begin HOST ROLE LOGIN...      starts a throw-away server without a network on a copy of the primary's data; exit 9 if that is impossible
+#   trial-add HOST FILE TEXT            appends to a compressed file; TEXT is in base64
+#   trial-run HOST DATABASE FILE        runs this file with psql
+#   trial-end HOST                      stops that server and deletes its data
 #
 # LOGIN is a list of libpq's variables, such as PGHOST=10.0.0.2. They are passed on in the environment, because other accounts see arguments.
 set -eu
@@ -38,7 +38,7 @@ shift 2
 
 remember() {
     find_server "$1" || no_server "$1"
-    learn
+    record_facts
 }
 
 peer() {
@@ -50,7 +50,7 @@ peer() {
     printf '%s\n' "$@" >"$peer/login"
 }
 
-way() {
+find_address() {
     port=$1
     shift
     for address; do
@@ -145,19 +145,19 @@ forget() {
 }
 
 case $verb in
-    facts | space | suits | remember | check | kept | delete-kept) ;;
+    facts | space | supports-faults | remember | check | kept | delete-kept) ;;
     open)
         open_kept "$@"
         exit
         ;;
-    peer | way | reaches | end | keep-as | hold | rewind-to | copy-of | standby-of | runs | recorded | forget | trial-begin | trial-add | trial-run | trial-end) recall ;;
+    peer | find-address | reaches | end | keep-as | hold | rewind-to | copy-of | standby-of | runs | recorded | forget | trial-begin | trial-add | trial-run | trial-end) load_facts ;;
     *)
         echo "unknown verb: $verb" >&2
         exit 64
         ;;
 esac
 # Two processes of Muster must not change the server at the same time.
-if [ "$verb" != space ] && [ "$verb" != suits ] && [ -d "$record" ]; then
+if [ "$verb" != space ] && [ "$verb" != supports-faults ] && [ -d "$record" ]; then
     exec 8<"$record"
     flock 8
 fi

@@ -11,7 +11,7 @@
 # DATA is K3s's data directory. Prints what was done or seen.
 set -eu
 export LC_ALL=C
-kit=$(cd "$(dirname "$0")" && pwd)
+scripts=$(cd "$(dirname "$0")" && pwd)
 verb=$1 node=$2 address=$3 data=$4
 certificates=$data/server/tls/etcd
 database=$data/server/db/etcd
@@ -21,7 +21,7 @@ mark=$database/muster-filled
 most_gib=64
 
 server() {
-    sh "$kit/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
+    sh "$scripts/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
 }
 
 available() {
@@ -33,7 +33,7 @@ device() {
 }
 
 # First allocates what is reported free, because some file systems reject a larger request as a whole; then writes single blocks until none is left.
-take() {
+fill_free_space() {
     size=$(stat -c %s "$filler" 2>/dev/null || echo 0)
     free=$(available)
     [ "$free" = 0 ] || fallocate -o "$size" -l "$free" "$filler" 2>/dev/null || :
@@ -51,7 +51,7 @@ ask() {
 
 # The database file must grow for these writes, unless it has enough free pages; the next round uses those up. The keys are attached to a lease,
 # so they expire. Stops at the first rejected write.
-need_space() {
+force_allocation() {
     lease=$(ask lease/grant '{"TTL":"15"}' | sed -n 's/.*"ID":"\([0-9]*\)".*/\1/p')
     [ -n "$lease" ] || return 0
     # A run of the letter A is base64 for zero bytes.
@@ -101,11 +101,11 @@ case $verb in
         rounds=3
         # etcd may have deleted one of its own files meanwhile, which frees space.
         while [ "$rounds" -gt 0 ]; do
-            take
-            need_space
+            fill_free_space
+            force_allocation
             if dies; then
                 # The space of the file that etcd wrote last is free again.
-                take
+                fill_free_space
                 echo "$node: $(stat -c %s "$filler") bytes taken, none left; k3s died, and is held down"
                 exit 0
             fi
@@ -117,10 +117,10 @@ case $verb in
     full)
         [ -s "$mark" ] || { echo "$node: its file system was not filled, $(available) bytes are free" && exit 1; }
         gone=$(server is-down) || { echo "$gone" && exit 1; }
-        words=$(log_excerpt)
-        [ -n "$words" ] || { echo "$node: no process, but its log does not say that space ran out" && exit 1; }
+        output=$(log_excerpt)
+        [ -n "$output" ] || { echo "$node: no process, but its log does not say that space ran out" && exit 1; }
         [ "$(available)" -lt 1048576 ] || { echo "$node: no process, but $(available) bytes are free" && exit 1; }
-        echo "$node: no process, and its log says: $words"
+        echo "$node: no process, and its log says: $output"
         ;;
     free)
         # If the files cannot be deleted, has-space reports it.

@@ -12,7 +12,7 @@
 # (docs.k3s.io, k3s server --server). replace and rejoin-and-clean are idempotent; only one of them runs at a time. Prints what was done or seen.
 set -eu
 export LC_ALL=C
-kit=$(cd "$(dirname "$0")" && pwd)
+scripts=$(cd "$(dirname "$0")" && pwd)
 verb=$1 node=$2 address=$3 data=$4
 shift 4
 peers=$*
@@ -21,10 +21,10 @@ database=$data/server/db/etcd
 lost=$data/server/db/muster-lost
 # K3s checks learners for promotion every 15 s (k3s-io/k3s, pkg/etcd).
 patience_seconds=50
-. "$kit/grpc.sh"
+. "$scripts/grpc.sh"
 
 server() {
-    sh "$kit/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
+    sh "$scripts/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
 }
 
 uptime_centiseconds() {
@@ -48,7 +48,7 @@ lost_id() {
 read_member() {
     for peer in $peers; do
         if rpc "$peer" Cluster/MemberList '\010\001'; then
-            all=$(listed)
+            all=$(decode_members)
             entry=$(printf '%s\n' "$all" | grep -F " https://$address:2380" || :)
             entry_id=
             [ -z "$entry" ] || entry_id=$(hex "${entry%% *}")
@@ -58,14 +58,14 @@ read_member() {
     return 1
 }
 
-learner() {
+is_learner() {
     case $entry in
         *' true '*) return 0 ;;
         *) return 1 ;;
     esac
 }
 
-again() {
+retry_or_fail() {
     if [ "$(uptime_centiseconds)" -ge "$give_up" ]; then
         echo "$node: $1: ${response:-no answer}" >&2
         exit 1
@@ -73,7 +73,7 @@ again() {
     sleep 0.3
 }
 
-arithmetic() {
+describe_quorum() {
     voters=$(printf '%s\n' "$all" | grep -c ' false ' || :)
     needed=$((voters / 2 + 1))
     echo "$voters voters, quorum $needed, tolerates $((voters - needed)) more"
@@ -84,20 +84,20 @@ remove() {
         for peer in $peers; do
             [ -z "${entry:-}" ] || ! rpc "$peer" Cluster/MemberRemove "\\010${entry%% *}" || break
         done
-        again "its lost member cannot be removed"
+        retry_or_fail "its lost member cannot be removed"
     done
-    echo "$node: $(lost_id) is no member any more; $(arithmetic)"
+    echo "$node: $(lost_id) was removed from the cluster; $(describe_quorum)"
 }
 
 join() {
     started=$(server start 8>&-) || exit 1
-    until read_member && [ -n "$entry" ] && [ "$(own_id)" = "$entry_id" ]; do again "k3s runs, and no new member of it"; done
+    until read_member && [ -n "$entry" ] && [ "$(own_id)" = "$entry_id" ]; do retry_or_fail "k3s runs, but has not joined as a new member"; done
     echo "$started, as $entry_id"
 }
 
 promoted() {
-    until read_member && [ -n "$entry" ] && ! learner; do again "it stays a learner"; done
-    echo "$node: $entry_id is a voter; $(arithmetic)"
+    until read_member && [ -n "$entry" ] && ! is_learner; do retry_or_fail "it stays a learner"; done
+    echo "$node: $entry_id is a voter; $(describe_quorum)"
 }
 
 # Runs the steps in order and prints how long each took.
@@ -105,16 +105,16 @@ all_steps() {
     give_up=$(($(uptime_centiseconds) + patience_seconds * 100))
     for step in remove join promoted; do
         from=$(uptime_centiseconds)
-        words=$("$step") || exit 1
+        output=$("$step") || exit 1
         took=$(($(uptime_centiseconds) - from))
-        printf '%s (%s took %d.%02d s)\n' "$words" "$step" $((took / 100)) $((took % 100))
+        printf '%s (%s took %d.%02d s)\n' "$output" "$step" $((took / 100)) $((took % 100))
     done
 }
 
 # The drill's replace action and the automatic recovery must not run at the same time.
-alone() {
+lock_data() {
     exec 8<"$data/server/db"
-    flock -w 40 8 || { echo "$node: is being replaced by another" >&2 && exit 1; }
+    flock -w 40 8 || { echo "$node: another process is replacing it" >&2 && exit 1; }
 }
 
 case $verb in
@@ -147,12 +147,12 @@ case $verb in
         echo "$node: $(lost_id) stays lost${id:+, it runs as $id}"
         ;;
     replace)
-        alone
+        lock_data
         [ -d "$lost/etcd" ] || { echo "$node: its data was not lost: there is nothing to replace" >&2 && exit 1; }
         all_steps
         ;;
     rejoin-and-clean)
-        alone
+        lock_data
         if [ -d "$lost/etcd" ]; then
             all_steps
         else
@@ -165,11 +165,11 @@ case $verb in
         ! server stopped || exit 0
         response=$(server runs) || { echo "$response" && exit 1; }
         read_member || { echo "$node: no other member lists the members: $response" && exit 1; }
-        if [ -z "$entry" ] || learner || [ "$(own_id)" != "$entry_id" ]; then
+        if [ -z "$entry" ] || is_learner || [ "$(own_id)" != "$entry_id" ]; then
             echo "$node: does not run as a voter: ${entry:-not a member}"
             exit 1
         fi
-        echo "$node: runs as $entry_id, a voter; $(arithmetic)"
+        echo "$node: runs as $entry_id, a voter; $(describe_quorum)"
         ;;
     *)
         echo "unknown verb: $verb" >&2

@@ -65,7 +65,7 @@ await_member() {
 
 if [ "$verb" = check ]; then
     command -v curl >/dev/null || { echo "curl is missing on $name" && exit 1; }
-    curl --version | grep -q HTTP2 || { echo "the curl of $name speaks no HTTP/2" && exit 1; }
+    curl --version | grep -q HTTP2 || { echo "the curl of $name does not support HTTP/2" && exit 1; }
     bytes=$(quota)
     used=$(number_of dbSize "$(ask_member maintenance/status '{}')")
     if [ -z "$bytes" ] || [ -z "$used" ]; then

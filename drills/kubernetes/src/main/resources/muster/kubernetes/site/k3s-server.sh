@@ -55,7 +55,7 @@ stopped_by_others() {
         *) return 1 ;;
     esac
     [ "$(systemctl show --property=Result --value "$service")" != start-limit-hit ] || return 1
-    echo "$name: $service was stopped, and not by Muster: it stays so"
+    echo "$name: $service was stopped, and not by Muster: it stays stopped"
 }
 
 require_free() {
@@ -136,7 +136,7 @@ serve() {
     if await_listening 15; then return 0; fi
     systemctl restart --no-block "$service"
     if await_listening 20; then
-        echo "$name: neither API server nor kubelet came: $service was restarted, and they listen"
+        echo "$name: neither API server nor kubelet started: $service was restarted, and they listen"
         return 0
     fi
     echo "$name: $service was restarted, and neither its API server nor its kubelet listens: $(log_excerpt)" >&2
@@ -160,14 +160,14 @@ case $verb in
         cat /proc/sys/kernel/random/boot_id >"$before"
         sync "$before"
         systemctl reboot
-        echo "$name: restarts in order"
+        echo "$name: reboots gracefully"
         ;;
     rebooted)
-        [ -s "$before" ] || { echo "$name: was not told to restart" && exit 1; }
+        [ -s "$before" ] || { echo "$name: no reboot was requested" && exit 1; }
         if ! same_boot; then
             echo "$name: has restarted"
         elif [ "$(systemctl is-system-running || :)" = stopping ]; then
-            echo "$name: goes down"
+            echo "$name: is shutting down"
         else
             echo "$name: still runs"
             exit 1
@@ -180,9 +180,9 @@ case $verb in
         echo "$name: is to be switched off by hand"
         ;;
     unplugged)
-        [ -s "$before" ] || { echo "$name: nobody was asked to switch it off" && exit 1; }
+        [ -s "$before" ] || { echo "$name: no power cut was requested" && exit 1; }
         ! same_boot || { echo "$name: still answers: it was not switched off" && exit 1; }
-        echo "$name: was switched off, another boot runs"
+        echo "$name: was switched off and has booted again"
         ;;
     hold)
         require_process
@@ -193,13 +193,13 @@ case $verb in
         # While the node shuts down, systemd also ends this script.
         until_then=$(($(uptime_seconds) + 50))
         while same_boot && [ "$(systemctl is-system-running || :)" = stopping ]; do
-            [ "$(uptime_seconds)" -lt "$until_then" ] || { echo "$name: still goes down" >&2 && exit 1; }
+            [ "$(uptime_seconds)" -lt "$until_then" ] || { echo "$name: is still shutting down" >&2 && exit 1; }
             sleep 0.5
         done
         start
         ;;
     returned)
-        ! same_boot || { echo "$name: was told to restart, and has not come back in order" && exit 1; }
+        ! same_boot || { echo "$name: has not rebooted since the request" && exit 1; }
         require_free
         require_running
         response=$(connect) || { echo "$name: $service runs, but $at does not take connections: $response" && exit 1; }

@@ -6,30 +6,30 @@
 #                                                curl) or 4 (choose another drill). Changes nothing
 #   sh lost-disk.sh lose NODE ADDRESS DATA       kills k3s (SIGKILL), prevents restarts, and moves the database away
 #   sh lost-disk.sh lost NODE ADDRESS DATA       exit 0 if that database is gone: no process and no data, or k3s runs with another one
-#   sh lost-disk.sh back NODE ADDRESS DATA       moves the database back and starts k3s
+#   sh lost-disk.sh restore NODE ADDRESS DATA    moves the database back and starts k3s
 #   sh lost-disk.sh is-clean NODE ADDRESS DATA   exit 0 if nothing is left to recover here
 #
-# DATA is K3s's data directory. back is idempotent. Prints what was done or seen.
+# DATA is K3s's data directory. restore is idempotent. Prints what was done or seen.
 #
-# back does nothing on a server that is reserved for a quorum recovery. Once another server is reset, it forms a new cluster that continues from
+# restore does nothing on a server that is reserved for a quorum recovery. Once another server is reset, it forms a new cluster that continues from
 # the same history. An old member that came back would vote in the old cluster and accept writes that the new cluster never sees. A recovery
 # therefore reserves every server, in a file on its disk, before it resets any. It releases a server only after it has moved the old data aside
-# (recover.sh, aside) or was cancelled (drop). So back finds the data only if nothing was reset. The node's guard runs both, one at a time.
+# (recover.sh, aside) or was cancelled (drop). So restore finds the data only if nothing was reset. The node's guard runs both, one at a time.
 set -eu
 export LC_ALL=C
-kit=$(cd "$(dirname "$0")" && pwd)
+scripts=$(cd "$(dirname "$0")" && pwd)
 verb=$1 node=$2 address=$3 data=$4
 database=$data/server/db/etcd
 away=$data/server/db/muster-away
-taken=/var/lib/muster/recovery
+reservation=/var/lib/muster/recovery
 
 server() {
-    sh "$kit/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
+    sh "$scripts/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
 }
 
-settled() {
-    [ -s "$taken" ] || return 1
-    echo "$node: is taken for the recovery $(cat "$taken"), so that its old data stays away; muster recover etcd goes on with that"
+is_reserved() {
+    [ -s "$reservation" ] || return 1
+    echo "$node: is reserved for the recovery $(cat "$reservation"), so its old data is not restored; continue with muster recover etcd"
 }
 
 case $verb in
@@ -41,7 +41,7 @@ case $verb in
         fi
         ;;
     lose)
-        if [ ! -d "$database" ] || [ -e "$away/etcd" ] || [ -s "$taken" ]; then
+        if [ ! -d "$database" ] || [ -e "$away/etcd" ] || [ -s "$reservation" ]; then
             echo "$node: has no etcd data, or they were moved away before: nothing was done to it" >&2
             exit 1
         fi
@@ -63,8 +63,8 @@ case $verb in
             echo "$response; no database"
         fi
         ;;
-    back)
-        ! settled || exit 0
+    restore)
+        ! is_reserved || exit 0
         if [ -e "$away/etcd" ]; then
             [ ! -e "$database" ] || { echo "$node: has new data in $database beside its old ones in $away/etcd" >&2 && exit 1; }
             mv "$away/etcd" "$database"
@@ -74,7 +74,7 @@ case $verb in
         server start
         ;;
     is-clean)
-        ! settled || exit 0
+        ! is_reserved || exit 0
         [ ! -e "$away" ] || { echo "$node: its data is still away, in $away" && exit 1; }
         server runs
         ;;

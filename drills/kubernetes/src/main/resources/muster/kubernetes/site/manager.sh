@@ -8,7 +8,7 @@ return_seconds=45
 # require_curl WHO: exits with 1 if this node has no curl.
 require_curl() {
     command -v curl >/dev/null && return 0
-    echo "this node has no curl, by which $1 asked" >&2
+    echo "this node has no curl, which Muster needs to call $1" >&2
     exit 1
 }
 
@@ -20,7 +20,7 @@ status() {
 # serves UID NAME API: exit 0 if the server is ready or its pod is gone.
 serves() {
     if [ ! -d "/var/lib/kubelet/pods/$1" ]; then
-        echo "$2: the pod $1 is gone from this node: its manager makes another"
+        echo "$2: the pod $1 is gone from this node: its manager replaces it"
         return 0
     fi
     health "$2" "$3"

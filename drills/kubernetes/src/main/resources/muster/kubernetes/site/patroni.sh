@@ -9,17 +9,17 @@
 #
 # Prints what was done or seen. Sources: patroni.readthedocs.io, Patroni REST API.
 set -eu
-kit=$(cd "$(dirname "$0")" && pwd)
-. "$kit/manager.sh"
+scripts=$(cd "$(dirname "$0")" && pwd)
+. "$scripts/manager.sh"
 
 # Patroni's own timeout is 20 s.
 switch_seconds=22
 
-require_curl "Patroni is"
+require_curl Patroni
 
 health() {
     seen=$(status "$2/health")
-    echo "$1: its Patroni answers $seen to whether it serves"
+    echo "$1: its Patroni answers $seen at /health"
     [ "$seen" = 200 ]
 }
 
@@ -32,19 +32,19 @@ case $1 in
         }
         code=${answer##*
 }
-        words=${answer%
+        output=${answer%
 *}
         if [ "$code" != 200 ]; then
-            [ "$code" != 401 ] || words="$words (its REST API asks for a password, restapi.authentication, which is not given it from here)"
-            echo "$2: its Patroni refuses with HTTP $code: $words" >&2
+            [ "$code" != 401 ] || output="$output (its REST API requires a password, restapi.authentication, which Muster does not send)"
+            echo "$2: its Patroni refuses with HTTP $code: $output" >&2
             exit 1
         fi
-        echo "$2: its Patroni says: $words"
+        echo "$2: its Patroni says: $output"
         ;;
     moved)
         former=$(status "$3/primary")
         present=$(status "$5/primary")
-        echo "asked whether it is the primary, the Patroni of $4 answers $present, that of $2 $former"
+        echo "HTTP status of /primary: $4 $present, $2 $former"
         [ "$present" = 200 ] && [ "$former" != 200 ]
         ;;
     return)
@@ -54,7 +54,7 @@ case $1 in
         serves "$2" "$3" "$4"
         ;;
     *)
-        echo "unknown word: $1" >&2
+        echo "unknown verb: $1" >&2
         exit 64
         ;;
 esac

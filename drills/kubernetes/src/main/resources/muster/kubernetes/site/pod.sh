@@ -31,7 +31,7 @@ find_first_process() {
 }
 
 # The kubelet keeps a pod's directory until the pod has terminated.
-gone() {
+is_deleted() {
     [ ! -d "/var/lib/kubelet/pods/$uid" ]
 }
 
@@ -39,12 +39,12 @@ gone() {
 require_first_process() {
     find_first_process
     [ -z "$first" ] || return 0
-    if ! gone; then
+    if ! is_deleted; then
         echo "$name: its container does not run now (pod $uid)" >&2
         exit 1
     fi
     if [ "$1" = yes ]; then
-        echo "$name: the pod $uid is gone, and with it all that was done to it"
+        echo "$name: the pod $uid is gone, so no fault is left in it"
         exit 0
     fi
     echo "$name: the pod $uid is not on this node any more" >&2
@@ -71,7 +71,7 @@ find_container() {
     for runc in "${shim%/*}/runc" /var/lib/rancher/k3s/data/current/bin/runc "$(command -v runc || :)"; do
         [ ! -x "$runc" ] || return 0
     done
-    echo "$name: this node has no runc, by which its container was started" >&2
+    echo "$name: cannot find runc on this node" >&2
     exit 1
 }
 
@@ -99,6 +99,21 @@ inside() {
     }
 }
 
+# former_name VERB: prints the name that every pod knows. A pod keeps the scripts of the version of Muster that deployed it.
+former_name() {
+    case $1 in
+        is-down) echo gone ;;
+        is-paused) echo stands ;;
+        rejoin-and-clean) echo whole ;;
+        is-healthy) echo well ;;
+        is-unconfigured) echo plain ;;
+        copies-since) echo remains ;;
+        serve-copy) echo remains-serve ;;
+        stop-serving-copy) echo remains-end ;;
+        *) echo "$1" ;;
+    esac
+}
+
 what=$1
 case $what in
     do | undo)
@@ -107,7 +122,7 @@ case $what in
         heals=no
         [ "$what" = "do" ] || heals=yes
         require_first_process "$heals"
-        inside "$verb" "$name" "$@"
+        inside "$(former_name "$verb")" "$name" "$@"
         ;;
     find)
         # The kubelet names the directories of a pod's logs so, and keeps those of an earlier pod for a while.
@@ -145,7 +160,7 @@ case $what in
         exec nsenter --target "$first" --net -- sh "$(dirname "$0")/filter.sh" "$verb" "$name" "$@"
         ;;
     *)
-        echo "unknown word: $what" >&2
+        echo "unknown verb: $what" >&2
         exit 64
         ;;
 esac

@@ -1,15 +1,15 @@
 #!/bin/sh
 # Schedules a node's automatic recovery with systemd, without a running Muster: a timer for the deadline, and a service that also runs at boot.
 #
-#   sh recovery-timer.sh KIT GUARD set HARM CENTISECONDS   schedules the recovery, counted from now
-#   sh recovery-timer.sh KIT GUARD shows HARM              exit 0 if the timer or service is active and the service is enabled; prints both
-#   sh recovery-timer.sh KIT GUARD ring HARM               starts the service now
-#   sh recovery-timer.sh KIT GUARD clear HARM              removes the timer and the service
+#   sh recovery-timer.sh SCRIPTS GUARD set FAULT CENTISECONDS  schedules the recovery, counted from now
+#   sh recovery-timer.sh SCRIPTS GUARD shows FAULT             exit 0 if the timer or service is active and the service is enabled; prints both
+#   sh recovery-timer.sh SCRIPTS GUARD ring FAULT              starts the service now
+#   sh recovery-timer.sh SCRIPTS GUARD clear FAULT             removes the timer and the service
 #
-# KIT is the directory of this script and of guard.sh, GUARD the directory of the guard's state.
+# SCRIPTS is the directory of this script and of guard.sh, GUARD the directory of the guard's state.
 set -eu
 export LC_ALL=C
-kit=$1 guard=$2 verb=$3 fault=$4
+scripts=$1 guard=$2 verb=$3 fault=$4
 unit=muster-heal-$fault
 folder=/etc/systemd/system
 
@@ -23,7 +23,7 @@ Description=Muster undoes what a drill broke ($fault)
 StartLimitIntervalSec=0
 
 [Service]
-ExecStart=/bin/sh $kit/guard.sh $guard watch $fault
+ExecStart=/bin/sh $scripts/guard.sh $guard watch $fault
 Restart=on-failure
 RestartSec=1
 OOMScoreAdjust=-1000

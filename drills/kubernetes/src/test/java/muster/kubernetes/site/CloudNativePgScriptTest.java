@@ -33,12 +33,12 @@ class CloudNativePgScriptTest {
     void leads_requiresInstanceThatReportsPrimary() throws Exception {
         script.answers("https://10.42.1.7:8000/pg/status", status(true));
         script.answers("https://10.42.2.7:8000/pg/status", status(false));
-        assertThat(script.run("leads pg-1 https://10.42.1.7:8000"))
+        assertThat(script.run("is-primary pg-1 https://10.42.1.7:8000"))
                 .isEqualTo(new ScriptResult(0, "pg-1 says that it is the primary\n"));
-        assertThat(script.run("leads pg-2 https://10.42.2.7:8000"))
-                .isEqualTo(new ScriptResult(1, "pg-2: asked for its role, its instance manager says: standby\n"));
-        assertThat(script.run("leads pg-3 https://10.42.3.7:8000"))
-                .isEqualTo(new ScriptResult(1, "pg-3: asked for its role, its instance manager says: not told\n"));
+        assertThat(script.run("is-primary pg-2 https://10.42.2.7:8000"))
+                .isEqualTo(new ScriptResult(1, "pg-2: its instance manager reports the role standby\n"));
+        assertThat(script.run("is-primary pg-3 https://10.42.3.7:8000"))
+                .isEqualTo(new ScriptResult(1, "pg-3: its instance manager reports the role unknown\n"));
     }
 
     @Test
@@ -47,7 +47,7 @@ class CloudNativePgScriptTest {
         assertThat(script.run("moved " + BOTH))
                 .isEqualTo(new ScriptResult(
                         0,
-                        "asked for their roles, the instance manager of pg-2 says primary, that of pg-1 not told\n"));
+                        "reported roles: pg-2 primary, pg-1 unknown\n"));
         assertThat(script.run("moved pg-2 https://10.42.2.7:8000 pg-1 https://10.42.1.7:8000")
                         .exit())
                 .as("moved back, or on to a third server")
@@ -60,7 +60,7 @@ class CloudNativePgScriptTest {
     void deletedPod_needsNoRecovery() throws Exception {
         assertThat(script.run("return no-such-uid pg-1 https://10.42.1.7:8000"))
                 .isEqualTo(new ScriptResult(
-                        0, "pg-1: the pod no-such-uid is gone from this node: its manager makes another\n"));
+                        0, "pg-1: the pod no-such-uid is gone from this node: its manager replaces it\n"));
         assertThat(script.run("serves no-such-uid pg-1 https://10.42.1.7:8000").exit())
                 .isZero();
     }

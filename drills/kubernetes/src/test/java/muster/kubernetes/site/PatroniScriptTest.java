@@ -61,7 +61,7 @@ class PatroniScriptTest {
         script.answers("http://10.42.2.7:8008/primary", "200");
         assertThat(script.run("moved " + BOTH))
                 .isEqualTo(new ScriptResult(
-                        0, "asked whether it is the primary, the Patroni of pg-1 answers 200, that of pg-0 503\n"));
+                        0, "HTTP status of /primary: pg-1 200, pg-0 503\n"));
         assertThat(script.run("moved pg-1 http://10.42.2.7:8008 pg-0 http://10.42.1.7:8008")
                         .exit())
                 .as("moved back, or on to a third server")
@@ -72,7 +72,7 @@ class PatroniScriptTest {
     void deletedPod_needsNoRecovery() throws Exception {
         assertThat(script.run("return no-such-uid pg-0 http://10.42.1.7:8008"))
                 .isEqualTo(new ScriptResult(
-                        0, "pg-0: the pod no-such-uid is gone from this node: its manager makes another\n"));
+                        0, "pg-0: the pod no-such-uid is gone from this node: its manager replaces it\n"));
         assertThat(script.run("serves no-such-uid pg-0 http://10.42.1.7:8008").exit())
                 .isZero();
     }

@@ -49,7 +49,7 @@ class QuorumLossFaultTest {
         FaultScripts scripts =
                 site.scripts(new ResolvedFault.LoseDisk(site.members().getFirst()));
         assertThat(scripts.inject().text()).endsWith("/lost-disk.sh lose n1 10.0.0.1 /data");
-        assertThat(scripts.recover().text()).endsWith("/lost-disk.sh back n1 10.0.0.1 /data");
+        assertThat(scripts.recover().text()).endsWith("/lost-disk.sh restore n1 10.0.0.1 /data");
         assertThat(scripts.verifyRecovered().text()).endsWith("/lost-disk.sh is-clean n1 10.0.0.1 /data");
         assertThat(site.script(new ResolvedAction.Snapshot(site.members().getLast()))
                         .text())

@@ -16,7 +16,7 @@ import muster.lab.LabFolder;
  */
 final class K3sFolder {
 
-    private static final List<String> SCRIPTS = List.of("first.sh", "raise.sh", "root.sh", "machine.sh");
+    private static final List<String> SCRIPTS = List.of("k3s-init.sh", "start-servers.sh", "create-rootfs.sh", "machine.sh");
 
     private final LabFolder folder;
 
@@ -84,7 +84,7 @@ final class K3sFolder {
      * that creates it, so that a changed script creates a new one.
      */
     static Path root() {
-        UUID recipe = UUID.nameUUIDFromBytes(resource("root.sh").getBytes(StandardCharsets.UTF_8));
+        UUID recipe = UUID.nameUUIDFromBytes(resource("create-rootfs.sh").getBytes(StandardCharsets.UTF_8));
         return Path.of("/var/cache/muster", "k3s-root-" + recipe.toString().substring(0, 8));
     }
 

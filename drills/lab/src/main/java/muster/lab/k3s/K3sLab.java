@@ -239,7 +239,7 @@ public final class K3sLab {
                 String link =
                         Files.readString(folder.link(), StandardCharsets.UTF_8).strip();
                 LabProcess.Result swept =
-                        LabProcess.run(List.of("sh", "-c", K3sFolder.resource("sweep.sh"), "sweep", link), SWEEP_LIMIT);
+                        LabProcess.run(List.of("sh", "-c", K3sFolder.resource("cleanup-cgroups.sh"), "sweep", link), SWEEP_LIMIT);
                 if (!swept.ok()) {
                     throw new ClusterException(ErrorMessage.of(
                             "lab-not-deleted", "the lab was not removed completely: %s", swept.describe()));

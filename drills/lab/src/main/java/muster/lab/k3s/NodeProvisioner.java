@@ -70,8 +70,8 @@ final class NodeProvisioner {
         Files.copy(order.program(), program);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         unit("k3s.service", "k3s.service");
-        unit("ground.service", "muster-ground.service");
-        folder.put(folder.layer("etc/muster-lab/ground.sh"), K3sFolder.resource("ground.sh"));
+        unit("node-setup.service", "muster-node-setup.service");
+        folder.put(folder.layer("etc/muster-lab/node-setup.sh"), K3sFolder.resource("node-setup.sh"));
         Path authorized = folder.layer("root/.ssh/authorized_keys");
         folder.put(authorized, Files.readString(publicHalf(folder.key())));
         Files.setPosixFilePermissions(folder.layer("root"), PosixFilePermissions.fromString("rwx------"));

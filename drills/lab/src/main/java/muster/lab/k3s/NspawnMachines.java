@@ -40,7 +40,7 @@ final class NspawnMachines {
                 "--mount-proc",
                 "--kill-child",
                 "sh",
-                folder.path().resolve("first.sh").toString(),
+                folder.path().resolve("k3s-init.sh").toString(),
                 folder.path().toString());
         try {
             return new NspawnMachines(

@@ -58,9 +58,9 @@ public final class PostgresConnections {
         /** Calls of the workload. */
         CLIENT,
         /** Queries that find the primary. */
-        SCOUT,
+        DISCOVERY,
         /** Queries of a server's status. */
-        LOOK,
+        POLL,
         /** Queries of a server's metrics. */
         METRICS,
         /** Work on the run's schema, and other administration. Settings of roles and databases do not apply to it. */
@@ -117,7 +117,7 @@ public final class PostgresConnections {
                     : e;
         }
         if (connection == null) {
-            throw new IllegalArgumentException("%s is no address of a PostgreSQL server".formatted(server));
+            throw new IllegalArgumentException("%s is not an IP address of a PostgreSQL server".formatted(server));
         }
         try {
             setSilence(connection, silence);

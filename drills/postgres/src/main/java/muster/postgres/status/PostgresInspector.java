@@ -126,7 +126,7 @@ public final class PostgresInspector implements AutoCloseable {
 
     private ServerFacts queryAgain(Member member, Duration deadline) throws SQLException {
         Connection connection =
-                connections.openReplication(member.client(), PostgresConnections.Purpose.LOOK, deadline);
+                connections.openReplication(member.client(), PostgresConnections.Purpose.POLL, deadline);
         try {
             PoolerCheck.requireServer(connection, member.client().getPort());
             ServerFacts facts = ServerQuery.ask(connection, names);

@@ -66,12 +66,12 @@ class PasswordTest {
 
             URI proved = URI.create(address + "?sslmode=verify-full&sslrootcert=" + folder.resolve("ca.crt"));
             try (Connection connection = new PostgresConnections(new PostgresAccess("ann", SECRET))
-                    .open(proved, PostgresConnections.Purpose.LOOK, LIMIT)) {
+                    .open(proved, PostgresConnections.Purpose.POLL, LIMIT)) {
                 assertThat(connection.isValid(1)).isTrue();
             }
             for (String mode : List.of("prefer", "require")) {
                 assertThatThrownBy(() -> new PostgresConnections(new PostgresAccess("ann", SECRET, mode))
-                                .open(address, PostgresConnections.Purpose.LOOK, LIMIT)
+                                .open(address, PostgresConnections.Purpose.POLL, LIMIT)
                                 .close())
                         .as(mode)
                         .hasMessageContaining("did not prove who it is");
@@ -81,7 +81,7 @@ class PasswordTest {
 
     private static boolean encrypted(URI address, String mode) {
         try (Connection _ = new PostgresConnections(new PostgresAccess("muster", null, mode))
-                .open(address, PostgresConnections.Purpose.LOOK, LIMIT)) {
+                .open(address, PostgresConnections.Purpose.POLL, LIMIT)) {
             return true;
         } catch (SQLException _) {
             return false;

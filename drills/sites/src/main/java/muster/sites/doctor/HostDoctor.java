@@ -89,7 +89,7 @@ public final class HostDoctor {
         Shell.Result result = access.shell(server.node())
                 .run(
                         HostServerScript.command(
-                                "suits",
+                                "supports-faults",
                                 new Member(server.node(), server.node(), URI.create(server.url())),
                                 String.valueOf(server.port())),
                         DEADLINE);

@@ -78,7 +78,7 @@ public final class PostgresFaultHosts implements HostPreparation {
     public Duration require(Site hosts) throws InterruptedException {
         long most = 0;
         for (Map.Entry<Member, PlainHosts.Server> each : places.entrySet()) {
-            Shell.Result suits = script(hosts).run(each.getKey(), "suits", List.of(port(each.getValue())));
+            Shell.Result suits = script(hosts).run(each.getKey(), "supports-faults", List.of(port(each.getValue())));
             if (!suits.ok()) {
                 throw new UserException(
                         ErrorMessage.of("fault-not-possible", "%s", suits.errorText()),

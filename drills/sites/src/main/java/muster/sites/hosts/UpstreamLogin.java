@@ -122,7 +122,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             List<String> words = new ArrayList<>(List.of(String.valueOf(place.port())));
             words.addAll(addresses);
             try {
-                return script.done(server, "way", words);
+                return script.done(server, "find-address", words);
             } catch (ClusterException e) {
                 throw new UserException(
                         ErrorMessage.of("login-rejected", "%s", String.valueOf(e.getMessage())),

@@ -53,7 +53,7 @@ final class PodReconciliationTest {
         pods.add(pod);
         Awaitility.await()
                 .atMost(AMPLE)
-                .until(() -> pod.run(TestPod.command("well", name), AMPLE).ok());
+                .until(() -> pod.run(TestPod.command("is-healthy", name), AMPLE).ok());
         return pod;
     }
 

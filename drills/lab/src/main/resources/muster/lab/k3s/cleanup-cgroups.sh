@@ -1,7 +1,7 @@
 #!/bin/sh
 # Waits until the network link of an ended lab is gone, and deletes the lab's cgroups in every hierarchy.
 #
-#   sh sweep.sh LINK        exit 0 if nothing is left; else prints what is left, and exits with 1
+#   sh cleanup-cgroups.sh LINK        exit 0 if nothing is left; else prints what is left, and exits with 1
 set -u
 link=$1
 left() {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts the servers of the lab. Run by first.sh in the lab's directory.
+# Starts the servers of the lab. Run by k3s-init.sh in the lab's directory.
 #
 # Reads "settings". Prints "say WORDS" before a long step, "failed WORDS" on an error, and "started" at the end.
 set -eu
@@ -12,7 +12,7 @@ failed() {
 
 if [ ! -d "$root" ]; then
     echo "say making the servers' root file system from Debian packages, once: about a minute"
-    words=$(sh root.sh "$root" "$PWD/root.log" 2>&1) || failed "$words"
+    output=$(sh create-rootfs.sh "$root" "$PWD/root.log" 2>&1) || failed "$output"
 fi
 
 # systemd-nspawn keeps its state in /run. A private tmpfs keeps it inside the lab, and the machine's own systemd is not involved.
@@ -29,8 +29,8 @@ own_disk() {
         chmod 700 "$2"
 }
 for node in $servers; do
-    words=$(mount -t overlay -o "lowerdir=layer:$root,upperdir=$node/upper,workdir=$node/work" "$node" "$node/root" 2>&1) ||
-        failed "the root file system of $node cannot be mounted: $words"
+    output=$(mount -t overlay -o "lowerdir=layer:$root,upperdir=$node/upper,workdir=$node/work" "$node" "$node/root" 2>&1) ||
+        failed "the root file system of $node cannot be mounted: $output"
     mount --bind "$node/data" "$node/root/var/lib/rancher/k3s"
     # The kubelet measures how full the disk below its directory is, which does not work on an overlay.
     mkdir -p "$node/root/var/lib/kubelet"
@@ -49,7 +49,7 @@ link set lo up
 link add lan type bridge
 link set lan up
 END
-words=$(ip link add "$link" type veth peer name machine netns "$network" 2>&1) || failed "the link $link cannot be made: $words"
+output=$(ip link add "$link" type veth peer name machine netns "$network" 2>&1) || failed "the link $link cannot be made: $output"
 nsenter --net="/proc/$network/ns/net" ip link set machine master lan up
 ip address add "$subnet.1/24" dev "$link"
 ip link set "$link" up

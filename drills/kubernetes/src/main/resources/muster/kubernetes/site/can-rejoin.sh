@@ -1,7 +1,7 @@
 #!/bin/sh
 # Checks whether a K3s server could rejoin the cluster without its data; its configuration decides that. Changes nothing.
 #
-#   sh joins.sh NODE ADDRESS DATA     exit 0 if it could; else prints the reason, and the exit status tells what to do:
+#   sh can-rejoin.sh NODE ADDRESS DATA     exit 0 if it could; else prints the reason, and the exit status tells what to do:
 #                                     3 install a curl that supports HTTP/2, 4 choose another drill, 5 configure a server to join,
 #                                     6 configure another server to join
 #
@@ -9,7 +9,7 @@
 export LC_ALL=C
 node=$1 address=$2 data=$3
 command -v curl >/dev/null || { echo "curl is missing on $node" && exit 3; }
-curl --version | grep -q HTTP2 || { echo "the curl of $node speaks no HTTP/2" && exit 3; }
+curl --version | grep -q HTTP2 || { echo "the curl of $node does not support HTTP/2" && exit 3; }
 if mountpoint -q "$data/server/db/etcd"; then
     echo "$node: $data/server/db/etcd is a mount point, and cannot be moved aside"
     exit 4

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Creates the base root file system of all K3s lab servers from Debian packages, once per machine. Each server has an overlay above it.
 #
-#   sh root.sh ROOT LOG       creates ROOT as a whole or not at all; the output of debootstrap goes to LOG
+#   sh create-rootfs.sh ROOT LOG       creates ROOT as a whole or not at all; the output of debootstrap goes to LOG
 #
 # Run it in its own mount and PID namespaces, which end what debootstrap mounts.
 set -eu

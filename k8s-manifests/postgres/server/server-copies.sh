@@ -2,7 +2,7 @@
 # copy, so that the kept one does not change.
 
 # Prints the copies that were made since the given time. An incomplete copy has the suffix .part.
-remains() {
+copies_since() {
     for kept in "$home"/kept-[0-9]*; do
         case $kept in *.part) continue ;; esac
         [ -d "$kept" ] || continue
@@ -13,8 +13,8 @@ remains() {
 }
 
 # Prints each copy's name and its size in bytes.
-kept() {
-    remains 0 | while IFS= read -r kept; do
+list_copies() {
+    copies_since 0 | while IFS= read -r kept; do
         echo "${kept##*/} $(du -sB1 "$kept" | cut -f 1)"
     done
 }
@@ -28,8 +28,8 @@ require_kept() {
     exit 1
 }
 
-# room_for DATA: prints how many bytes a copy of DATA takes, and how many are free. A copy on a file system with shared blocks takes none.
-room_for() {
+# space_for_copy DATA: prints how many bytes a copy of DATA takes, and how many are free. A copy on a file system with shared blocks takes none.
+space_for_copy() {
     probe=$home/room.part
     if cp --reflink=always "$1/PG_VERSION" "$probe" 2>/dev/null; then
         needed=0
@@ -47,8 +47,8 @@ space() {
     done | sort -n | head -n 1
 }
 
-require_room() {
-    room=$(room_for "$1")
+require_space() {
+    room=$(space_for_copy "$1")
     [ "${room% *}" -le "${room#* }" ] && return 0
     echo "$name: a copy of $1 takes ${room% *} bytes, and ${room#* } are free" >&2
     exit 1
@@ -57,7 +57,7 @@ require_room() {
 # Copies DATA to $copy, without the files that decide its role.
 copy_data() {
     from=$1
-    require_room "$from"
+    require_space "$from"
     rm -rf "$copy"
     cp -a --reflink=auto "$from" "$copy"
     rm -f "$copy/recovery.signal" "$copy/standby.signal" "$copy/postmaster.pid" "$copy/promote"
@@ -71,7 +71,7 @@ run_copy() {
         "--config_file=$here/server.conf" "--ident_file=$copy/pg_ident.conf" "--data_directory=$copy" --primary_conninfo= --primary_slot_name= \
         --restore_command= --recovery_target_timeline=current --archive_mode=off --shared_preload_libraries= --max_logical_replication_workers=0 \
         --synchronous_standby_names= "$@" \
-        </dev/null >"$passing/${copy##*/}.log" 2>&1 8>&- 9>&- &
+        </dev/null >"$runtime/${copy##*/}.log" 2>&1 8>&- 9>&- &
     pid=$!
 }
 isolation=
@@ -82,7 +82,7 @@ await_copy() {
     until "$@" -XAtq -w -c 'SELECT 1' >/dev/null 2>&1; do
         rounds=$((rounds - 1))
         if [ "$rounds" = 0 ] || ! kill -0 "$pid" 2>/dev/null; then
-            echo "$name: no server starts on a copy of $from: $(tail -n 1 "$passing/${copy##*/}.log")" >&2
+            echo "$name: no server starts on a copy of $from: $(tail -n 1 "$runtime/${copy##*/}.log")" >&2
             end_copy
             exit 1
         fi
@@ -99,21 +99,21 @@ end_copy() {
             sleep 0.02
         done
     done
-    rm -rf "$copy" "$passing/${copy##*/}.log"
+    rm -rf "$copy" "$runtime/${copy##*/}.log"
 }
 
 # A server in recovery without an upstream is read-only, and at a fixed position.
-remains_serve() {
+serve_copy() {
     copy=$home/remains
     end_copy
     copy_data "$1"
     as_server touch "$copy/standby.signal"
-    run_copy "--hba_file=$here/hba.conf" "--listen_addresses=$listens" "--port=$remains_port" --unix_socket_directories=
-    await_copy "$postgres_folder/psql" -h "$address" -p "$remains_port" -U muster -d template1
-    echo "$name: $1 is served on $address:$remains_port, and takes no write"
+    run_copy "--hba_file=$here/hba.conf" "--listen_addresses=$listens" "--port=$copy_port" --unix_socket_directories=
+    await_copy "$postgres_folder/psql" -h "$address" -p "$copy_port" -U muster -d template1
+    echo "$name: $1 is served on $address:$copy_port, read-only"
 }
 
-remains_end() {
+stop_serving_copy() {
     copy=$home/remains
     end_copy
 }
