@@ -31,7 +31,7 @@ done
 for version in 1.8.0_402 17.0.15 24.0.2; do
     make_jdk "$scratch/jdk $version" "$version"
     run env JAVA_HOME="$scratch/jdk $version" "$tree/muster" --version
-    check "JAVA_HOME with Java $version is passed over" all '! java_saw "home=$scratch/jdk $version"'
+    check "JAVA_HOME with Java $version is skipped" all '! java_saw "home=$scratch/jdk $version"'
 done
 mkdir -p "$scratch/sdk home/.sdkman/candidates/java"
 cp -r "$scratch/jdk 25" "$scratch/sdk home/.sdkman/candidates/java/25-tem"

@@ -1,6 +1,6 @@
 # Sourced by tests.sh: tests that signals to the launcher reach Java.
 
-java_said() { grep -q "$1" "$scratch/java"; }
+java_printed() { grep -q "$1" "$scratch/java"; }
 wait_for_end() {
     code=0
     wait "$launcher" || code=$?
@@ -12,10 +12,10 @@ for signal in TERM HUP; do
     ACT="trap 'sleep 0.3; echo healed >>\"\$JAVA_SEEN\"; exit 77' $signal; echo ready >>\"\$JAVA_SEEN\"; for turn in \$(seq 200); do sleep 0.05; done; exit 9" \
         "$tree/muster" run >"$scratch/out" 2>"$scratch/err" &
     launcher=$!
-    within 5 java_said ready
+    within 5 java_printed ready
     kill -"$signal" "$launcher"
     wait_for_end
-    check "SIG$signal is handed to Java, which is waited for" all 'ended 77' 'java_said healed'
+    check "SIG$signal is handed to Java, which is waited for" all 'ended 77' 'java_printed healed'
 done
 
 # On Ctrl-C, a terminal sends SIGINT to both the launcher and Java.
@@ -26,9 +26,9 @@ ACT='trap "sleep 0.3; echo healed >>\"\$JAVA_SEEN\"; exit 130" INT; echo ready >
 echo "ended=\$?" >>"\$JAVA_SEEN"
 EOF
 (
-    within 10 java_said ready
+    within 10 java_printed ready
     printf '\003'
-    within 10 java_said ended=
+    within 10 java_printed ended=
 ) | script -qec "trap : INT; . '$scratch/in-terminal'" /dev/null >"$scratch/out" 2>&1
 check "Ctrl-C in a terminal heals once, and the launcher ends with Java's code" all \
     'java_saw "ended=130"' 'same "$(grep -c healed "$scratch/java")" 1'

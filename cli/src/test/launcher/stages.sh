@@ -73,11 +73,11 @@ count "the second start says nothing" second_start
 count "the ahead-of-time cache fits" cache_in_use "$clean"
 count "it also fits a copy in another folder" cache_in_use "$copy"
 echo 'another JDK' >"$clean/cli/target/muster.aot.jdk"
-count "a cache of another JDK is passed over in silence" second_start
+count "a cache of another JDK is ignored without a message" second_start
 # The launcher's record matches, but the cache is broken: the JVM must ignore it without a message.
 : >"$clean/cli/target/muster.aot"
 echo "$java_home$jdk_build" >"$clean/cli/target/muster.aot.jdk"
-count "a broken cache is passed over in silence" second_start
+count "a broken cache is ignored without a message" second_start
 add_up as_ordinary sh "$copy/cli/src/test/launcher/promises.sh" "$copy"
 
 # These tests change their copy.

@@ -130,9 +130,9 @@ class ModuleRulesTest {
     }
 
     @Test
-    void productFiles_haveAtMost400Lines() throws IOException {
+    void sourceFiles_haveAtMost400Lines() throws IOException {
         try (Stream<Path> files = projectFiles()) {
-            assertThat(files.filter(file -> file.toString().matches(".*/src/main/java/.*\\.java")))
+            assertThat(files.filter(file -> file.toString().matches(".*\\.(java|sh)")))
                     .hasSizeGreaterThan(600)
                     .allSatisfy(file -> assertThat(Files.readAllLines(file).size())
                             .as(file.toString())

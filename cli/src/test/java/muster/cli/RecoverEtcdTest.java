@@ -33,7 +33,7 @@ class RecoverEtcdTest {
     /** Leaves the journal of a recovery that was killed after the confirmation. */
     private void interrupt(String id, String name) {
         List<RecoverableServer> servers = List.of(new RecoverableServer("n1", "127.0.0.1", "/data"));
-        RecoveryEntry.Begun begun = new RecoveryEntry.Begun(
+        RecoveryEntry.Started begun = new RecoveryEntry.Started(
                 id,
                 name,
                 Instant.now(),

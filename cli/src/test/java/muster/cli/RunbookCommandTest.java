@@ -43,7 +43,7 @@ class RunbookCommandTest {
                     .as("type: muster runbook --out runbooks")
                     .exists();
             String page = Files.readString(COMMITTED.page(drill.name()));
-            SiteKind kind = SiteKind.usual(drill);
+            SiteKind kind = SiteKind.defaultFor(drill);
             String fresh = RunbookFile.of(drill, kind, COMMITTED.recording(drill.name(), kind));
             assertThat(page)
                     .as("%s; type: muster runbook --out runbooks", drill.name())

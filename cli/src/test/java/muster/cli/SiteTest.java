@@ -59,7 +59,7 @@ final class SiteTest {
 
     @Test
     void site_canBeAddedAllowedDeniedAndRemoved() throws Exception {
-        assertThat(add().out()).contains("nothing may be broken", "n1-0a1b2c3d", "127.0.0.2");
+        assertThat(add().out()).contains("no faults allowed", "n1-0a1b2c3d", "127.0.0.2");
         assertThat(add().err()).contains("site prod already exists");
         assertThat(muster("site", "list").out()).contains("prod  context test  no      nothing");
         Typed allowed =
@@ -68,7 +68,7 @@ final class SiteTest {
         assertThat(muster("site", "allow", "prod", "--nodes", "n7").err()).contains("prod has no node n7");
         assertThat(muster("site", "allow", "prod", "--hours", "nine").err()).contains("is not a time range");
         assertThat(muster("site", "show", "prod").out()).contains("nodes n2");
-        assertThat(muster("site", "deny", "prod").out()).contains("nothing may be broken");
+        assertThat(muster("site", "deny", "prod").out()).contains("no faults allowed");
         assertThat(muster("site", "remove", "prod").exit()).isZero();
         assertThat(muster("site", "show", "prod").exit()).isEqualTo(3);
         assertThat(folder.resolve("a state/sites")).isEmptyDirectory();
@@ -86,7 +86,7 @@ final class SiteTest {
     void incompleteReconciliation_isContinuedOnItsStatefulSet() throws Exception {
         add();
         String cluster = Kubeconfig.read(kubeconfig, "test").cluster();
-        ReconcileEntry.Begun begun = new ReconcileEntry.Begun(
+        ReconcileEntry.Started begun = new ReconcileEntry.Started(
                 "20260102T030405Z",
                 cluster + " shop/pg",
                 "pg-1",
@@ -141,8 +141,8 @@ final class SiteTest {
         add();
         muster("site", "allow", "prod");
         RecoverableServer server = new RecoverableServer("n2", "127.0.0.2", "/data");
-        RecoveryEntry.Begun begun =
-                new RecoveryEntry.Begun("r1", "prod", Instant.now(), "n2", "", List.of(server), List.of());
+        RecoveryEntry.Started begun =
+                new RecoveryEntry.Started("r1", "prod", Instant.now(), "n2", "", List.of(server), List.of());
         RecoveryJournal.begin(new StateFolder(folder.resolve("a state")).recoveries(), begun)
                 .close();
 

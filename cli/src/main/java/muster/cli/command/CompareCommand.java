@@ -38,16 +38,16 @@ import picocli.CommandLine.Parameters;
 public final class CompareCommand implements Callable<Integer> {
 
     /** The stores that can be compared. */
-    enum Stored {
+    enum StoreName {
         etcd,
         postgres
     }
 
     @Parameters(index = "0", paramLabel = "STORE", description = "First store: postgres or etcd.")
-    private Stored left = Stored.postgres;
+    private StoreName left = StoreName.postgres;
 
     @Parameters(index = "1", paramLabel = "STORE", description = "Second store.")
-    private Stored right = Stored.etcd;
+    private StoreName right = StoreName.etcd;
 
     @Mixin
     private OutputFlags format = new OutputFlags();

@@ -47,7 +47,7 @@ public final class ExamCheckCommand implements Callable<Integer> {
         Path result = file == null ? newest() : file;
         ExamRecord exam = read(result);
         List<Grade> found =
-                exam.marks().isEmpty() ? List.of() : again(exam.marks().getFirst());
+                exam.marks().isEmpty() ? List.of() : regrade(exam.marks().getFirst());
         if (found.equals(exam.marks())) {
             context.terminal()
                     .out()
@@ -92,7 +92,7 @@ public final class ExamCheckCommand implements Callable<Integer> {
         }
     }
 
-    private List<Grade> again(Grade grade) {
+    private List<Grade> regrade(Grade grade) {
         RunFolder run = context.state().find(grade.run());
         try {
             return Grader.grade(run.evidence(), ServerLogs.read(run.serverLogs()));

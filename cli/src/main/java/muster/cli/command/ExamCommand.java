@@ -12,7 +12,7 @@ import muster.cli.exam.ExamSession;
 import muster.cli.exam.LabExam;
 import muster.cli.exam.SiteExam;
 import muster.cli.flags.OutputFlags;
-import muster.cli.run.TwoStoreLab;
+import muster.cli.run.LabSession;
 import muster.cli.screen.ExamScreen;
 import muster.engine.command.ErrorMessage;
 import muster.engine.exam.ExamRecord;
@@ -84,7 +84,7 @@ public final class ExamCommand implements Callable<Integer> {
         }
         Duration length = Duration.ofMinutes(minutes);
         return site == null
-                ? new TwoStoreLab(context, keep).inside(lab -> hold(new LabExam(context, lab), length))
+                ? new LabSession(context, keep).withBothStores(lab -> hold(new LabExam(context, lab), length))
                 : SiteExam.inside(context, site, length, cluster -> hold(cluster, length));
     }
 

@@ -90,7 +90,7 @@ public final class HealCommand implements Callable<Integer> {
      */
     private boolean lockRemains() {
         return !dryRun
-                && new LockRecord(context.state().heldLock()).noted()
+                && new LockRecord(context.state().heldLock()).exists()
                 && StateLock.heldBy(context.state()).isEmpty();
     }
 }

@@ -77,7 +77,7 @@ public final class HistoryCommand implements Callable<Integer> {
         Terminal terminal = context.terminal();
         Optional<ErrorBudget> budget = budget();
         RunHistory all = HistoryFiles.read(context.state(), Instant.now());
-        RunHistory history = budget.map(all::against).orElse(all);
+        RunHistory history = budget.map(all::withBudget).orElse(all);
         boolean data = json || format.json();
         if (history.isEmpty() && !data) {
             terminal.err().println("No runs yet. Next: muster run etcd-leader-kill");

@@ -113,7 +113,6 @@ public final class ObserveCommand implements Callable<Integer> {
                     .inside(drill, cluster -> recorder.record(drill, text, cluster));
         }
         pods.refuseWithoutSite();
-        LabSession session = new LabSession(context, lab, keep, drill);
-        return session.inside(cluster -> recorder.record(drill, text, cluster));
+        return new LabSession(context, keep).forDrill(drill, lab, cluster -> recorder.record(drill, text, cluster));
     }
 }

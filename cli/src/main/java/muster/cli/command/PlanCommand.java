@@ -72,7 +72,7 @@ public final class PlanCommand implements Callable<Integer> {
                 ? named().open(script, FaultPolicy.inspecting())
                 : context.sites().drillCluster(script.store())) {
             LeadershipView view =
-                    StatusProbe.around(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
+                    StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
             Plan plan = new Planner(cluster.site()).plan(script, view);
             terminal.out()
                     .print(

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import muster.cli.context.CliContext;
 import muster.cli.exam.LabPractice;
 import muster.cli.exam.SitePractice;
-import muster.cli.run.TwoStoreLab;
+import muster.cli.run.LabSession;
 import muster.engine.command.ErrorMessage;
 import muster.engine.history.UserException;
 import muster.sites.exam.SiteIncidents;
@@ -73,7 +73,7 @@ public final class PracticeCommand implements Callable<Integer> {
         }
         long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
         return site == null
-                ? new TwoStoreLab(context, keep).inside(lab -> new LabPractice(context, lab).hold(level, chosen))
+                ? new LabSession(context, keep).withBothStores(lab -> new LabPractice(context, lab).hold(level, chosen))
                 : new SitePractice(context, site).hold(level, chosen);
     }
 }

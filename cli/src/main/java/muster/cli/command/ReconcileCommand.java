@@ -122,7 +122,7 @@ public final class ReconcileCommand implements Callable<Integer> {
      * @param salvage the salvaged rows; null if nothing was changed
      * @param verification the state of both servers afterwards; null if nothing was changed
      */
-    record Shown(
+    record JsonOutput(
             SplitBrainReport findings,
             List<Precondition> preconditions,
             @Nullable SalvageReport salvage,
@@ -236,9 +236,9 @@ public final class ReconcileCommand implements Callable<Integer> {
     private void warnOfRoom(ReconciledServers servers, SplitBrainReport findings) throws InterruptedException {
         for (SplitBrainReport each : List.of(findings, findings.mirrored())) {
             String server = each.sides().getFirst().server();
-            LosingNode.Room room =
+            LosingNode.CopySpace room =
                     servers.node(server, each.sides().getLast().server()).room();
-            if (!room.enough()) {
+            if (!room.fits()) {
                 context.terminal()
                         .out()
                         .print(new SplitBrainScreen(context.terminal().outStyle()).noRoom(server, room));
@@ -287,7 +287,7 @@ public final class ReconcileCommand implements Callable<Integer> {
             List<Unsalvageable> lost =
                     journal.salvage().map(SalvageReport::lost).orElse(List.of());
             if (format.json()) {
-                print(new Shown(
+                print(new JsonOutput(
                         journal.begun().findings(),
                         journal.begun().preconditions(),
                         journal.salvage().orElse(null),
@@ -363,7 +363,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     private void show(SplitBrainReport findings, List<Precondition> preconditions, boolean last) {
         if (format.json()) {
-            print(new Shown(findings, preconditions, null, null));
+            print(new JsonOutput(findings, preconditions, null, null));
             return;
         }
         SplitBrainScreen screen = new SplitBrainScreen(context.terminal().outStyle());
@@ -377,7 +377,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         context.terminal().out().flush();
     }
 
-    private void print(Shown shown) {
+    private void print(JsonOutput shown) {
         context.terminal().out().println(Codec.writeIndented(shown));
     }
 

@@ -133,7 +133,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
     }
 
     /** An action that runs while the site is locked. */
-    private interface Locked {
+    private interface LockedAction {
         int call() throws InterruptedException;
     }
 
@@ -141,7 +141,8 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
      * Runs an action while the site is locked. A node also refuses the lock while a recovery timer is armed on it, regardless of which
      * process armed it.
      */
-    private int locked(RecoverableCluster place, List<RecoverableServer> servers, NodeAccess access, Locked inside)
+    private int locked(
+            RecoverableCluster place, List<RecoverableServer> servers, NodeAccess access, LockedAction inside)
             throws InterruptedException {
         try (SiteLock lock = SiteLock.take(
                         place.lockable(servers, access),
@@ -166,7 +167,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
     }
 
     private int begin(EtcdRecovery recovery, RecoverableCluster place, Servers servers) throws InterruptedException {
-        RecoveryEntry.Begun begun = begun(recovery, place, servers);
+        RecoveryEntry.Started begun = begun(recovery, place, servers);
         show(begun);
         requireName(place);
         try (RecoveryJournal journal = RecoveryJournal.begin(context.state().recoveries(), begun)) {
@@ -180,10 +181,10 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
      * @param found all known servers with etcd
      * @param left the servers that are not permanently lost
      */
-    private record Servers(ServerDiscovery.Found found, List<RecoverableServer> left) {}
+    private record Servers(ServerDiscovery.DiscoveredCluster found, List<RecoverableServer> left) {}
 
     private Servers participants(RecoverableCluster place, NodeAccess access) throws InterruptedException {
-        ServerDiscovery.Found found = place.servers(access);
+        ServerDiscovery.DiscoveredCluster found = place.servers(access);
         lost.forEach(node -> requireServer(node, found.servers()));
         return new Servers(
                 found,
@@ -192,7 +193,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                         .toList());
     }
 
-    private RecoveryEntry.Begun begun(EtcdRecovery recovery, RecoverableCluster place, Servers servers)
+    private RecoveryEntry.Started begun(EtcdRecovery recovery, RecoverableCluster place, Servers servers)
             throws InterruptedException {
         List<MemberReport> accounts = recovery.survey(servers.found().servers());
         requireNoOther(accounts);
@@ -200,7 +201,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                 new SurvivorSelection(place.name(), accounts).choose(survivor, Set.copyOf(lost), snapshot != null);
         servers.found().requireEveryVoter();
         Instant now = Instant.now();
-        return new RecoveryEntry.Begun(
+        return new RecoveryEntry.Started(
                 NAME.format(now),
                 place.name(),
                 now,
@@ -213,7 +214,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
 
     /** The same servers may be recovered already under another name: as a site, or by the names of the servers. */
     private void requireNoOther(List<MemberReport> accounts) {
-        List<RecoveryEntry.Begun> open = OpenRecovery.all(context.sites()).stream()
+        List<RecoveryEntry.Started> open = OpenRecovery.all(context.sites()).stream()
                 .filter(begun ->
                         accounts.stream().anyMatch(account -> begun.id().equals(account.taken())))
                 .toList();
@@ -231,7 +232,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
         }
     }
 
-    private int show(RecoveryEntry.Begun begun) {
+    private int show(RecoveryEntry.Started begun) {
         context.terminal().out().print(new RecoveryScreen().plan(begun, EtcdRecovery.steps(begun)));
         context.terminal().out().flush();
         return WOULD;
@@ -239,7 +240,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
 
     private int run(EtcdRecovery recovery, RecoveryJournal journal) throws InterruptedException {
         try {
-            EtcdRecovery.Ending ending = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
+            EtcdRecovery.RecoveryResult ending = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
                 @Override
                 public void begins(PlannedStep step) {
                     println("  %s  %s: %s".formatted(step.verb(), step.server().node(), step.command()));

@@ -95,7 +95,7 @@ public final class ReportCommand implements Callable<Integer> {
             terminal.out().flush();
             return;
         }
-        Findings.Judged judged = findings.verdicts().stream()
+        Findings.CheckResult judged = findings.verdicts().stream()
                 .filter(verdict -> verdict.check().equals(explain))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
@@ -106,7 +106,7 @@ public final class ReportCommand implements Callable<Integer> {
                                 String.join(
                                         ", ",
                                         findings.verdicts().stream()
-                                                .map(Findings.Judged::check)
+                                                .map(Findings.CheckResult::check)
                                                 .toList())),
                         "muster report"));
         terminal.out()

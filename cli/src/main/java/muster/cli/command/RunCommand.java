@@ -90,7 +90,7 @@ public final class RunCommand implements Callable<Integer> {
         pods.refuseWithoutSite();
         SiteDrills.requireLab("run", script.drill());
         Preflight.require(context.sites());
-        LabSession session = new LabSession(context, lab, keep, script.drill());
-        return session.inside(cluster -> recorder.record(script.drill(), script.text(), cluster));
+        return new LabSession(context, keep)
+                .forDrill(script.drill(), lab, cluster -> recorder.record(script.drill(), script.text(), cluster));
     }
 }

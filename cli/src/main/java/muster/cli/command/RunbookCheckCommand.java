@@ -65,7 +65,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
     }
 
     /** A problem with the file that has it, and the command that repairs it. */
-    record Found(String file, Problem problem, String next) {}
+    record FileProblem(String file, Problem problem, String next) {}
 
     @Override
     public Integer call() throws IOException {
@@ -79,10 +79,10 @@ public final class RunbookCheckCommand implements Callable<Integer> {
             throw UserException.usage(
                     ErrorMessage.of("no-pages", "there is no runbook page to check"), "muster runbook --out DIR");
         }
-        List<Found> found = new ArrayList<>();
+        List<FileProblem> found = new ArrayList<>();
         for (Path page : pages) {
             for (Problem problem : check.problems(read(page))) {
-                found.add(new Found(page.toString(), problem, next(page, problem)));
+                found.add(new FileProblem(page.toString(), problem, next(page, problem)));
             }
         }
         Terminal terminal = context.terminal();

@@ -123,7 +123,7 @@ public final class RunbookCommand implements Callable<Integer> {
                             asked.title(drill)),
                     Suggestion.of("muster runbook %s", drill.name()));
         }
-        SiteKind chosen = asked == null ? SiteKind.usual(drill) : asked;
+        SiteKind chosen = asked == null ? SiteKind.defaultFor(drill) : asked;
         String page = RunbookFile.of(drill, chosen, installed(context).recording(drill.name(), chosen));
         return site == null || asked == SiteKind.lab
                 ? page

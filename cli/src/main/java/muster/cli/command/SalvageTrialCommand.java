@@ -64,7 +64,7 @@ public final class SalvageTrialCommand implements Callable<Integer> {
                 throw UserException.usage(
                         ErrorMessage.of(
                                 "another-cluster",
-                                "the reconciliation %s was that of other servers",
+                                "the reconciliation %s belongs to other servers",
                                 journal.begun().name()),
                         "name its servers, as in muster reconcile --site NAME try");
             }

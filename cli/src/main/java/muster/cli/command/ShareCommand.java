@@ -69,7 +69,7 @@ public final class ShareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RunFolder run = chosen.find(context);
-        Path file = out == null ? usual(run) : out;
+        Path file = out == null ? defaultFile(run) : out;
         try {
             if (!overwrite && Files.exists(file)) {
                 throw new UserException(
@@ -85,7 +85,7 @@ public final class ShareCommand implements Callable<Integer> {
     }
 
     /** Returns the default file name, which consists of the drill's name and the time, like the run's folder. */
-    private static Path usual(RunFolder run) {
+    private static Path defaultFile(RunFolder run) {
         Path folder = run.path().toAbsolutePath();
         Path name = folder.subpath(Math.max(0, folder.getNameCount() - 2), folder.getNameCount());
         return Path.of(name.toString().replace('/', '-') + ".html");

@@ -130,7 +130,7 @@ public final class SiteCommand implements Callable<Integer> {
                                     "--kubeconfig, --context and --agent cannot be combined with --etcd and --postgres"),
                             "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
                 }
-                HostRegistration.Registered registered =
+                HostRegistration.AddedSite registered =
                         new HostRegistration(cli.sites()).add(name, hosts.hosts(), configuration);
                 registered.notices().forEach(notice -> cli.terminal().err().println("muster: " + notice));
                 return show(cli, registered.entry(), format);
@@ -367,7 +367,7 @@ public final class SiteCommand implements Callable<Integer> {
 
     private static int show(CliContext cli, SiteEntry site, OutputFlags format) {
         Terminal terminal = cli.terminal();
-        Remembered remembered = new Remembered(site, cli.sites().registry().nodes(site.name()));
+        SiteDetails remembered = new SiteDetails(site, cli.sites().registry().nodes(site.name()));
         terminal.out()
                 .print(
                         format.json()
@@ -383,5 +383,5 @@ public final class SiteCommand implements Callable<Integer> {
      * @param site the site's configuration
      * @param nodes the last known nodes
      */
-    record Remembered(SiteEntry site, List<KnownNode> nodes) {}
+    record SiteDetails(SiteEntry site, List<KnownNode> nodes) {}
 }

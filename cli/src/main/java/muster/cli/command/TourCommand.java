@@ -9,7 +9,7 @@ import muster.cli.context.Terminal;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
-import muster.cli.run.TwoStoreLab;
+import muster.cli.run.LabSession;
 import muster.cli.screen.TourScreen;
 import muster.engine.report.Findings;
 import muster.sites.OpenCluster;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 public final class TourCommand implements Callable<Integer> {
 
     /** The drills of the tour, in order, each with what it teaches. */
-    private enum Stop {
+    private enum Lesson {
         LEADER("etcd-leader-kill", "The members of etcd elect a new leader themselves. Until then, nobody can write."),
         MAJORITY(
                 "etcd-quorum-loss",
@@ -44,7 +44,7 @@ public final class TourCommand implements Callable<Integer> {
         private final String drill;
         private final String lesson;
 
-        Stop(String drill, String lesson) {
+        Lesson(String drill, String lesson) {
             this.drill = drill;
             this.lesson = lesson;
         }
@@ -65,7 +65,7 @@ public final class TourCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return new TwoStoreLab(context, keep).inside(_ -> visit());
+        return new LabSession(context, keep).withBothStores(_ -> visit());
     }
 
     private int visit() throws InterruptedException {
@@ -73,7 +73,7 @@ public final class TourCommand implements Callable<Integer> {
         TourScreen screen = new TourScreen(terminal.outStyle());
         List<Integer> exits = new ArrayList<>();
         int number = 0;
-        for (Stop stop : Stop.values()) {
+        for (Lesson stop : Lesson.values()) {
             number++;
             Findings findings = rehearse(stop.drill);
             exits.add(findings.exit());
@@ -82,7 +82,7 @@ public final class TourCommand implements Callable<Integer> {
             }
             terminal.out()
                     .print(screen.stop(
-                            "%d of %d".formatted(number, Stop.values().length),
+                            "%d of %d".formatted(number, Lesson.values().length),
                             findings.facts().title(),
                             findings.sentence(),
                             stop.lesson));

@@ -15,12 +15,12 @@ import org.jline.utils.Signals;
  */
 public final class DrillSignals implements AutoCloseable {
 
-    private record Registered(String name, Object previous) {}
+    private record PreviousHandler(String name, Object previous) {}
 
-    private final List<Registered> registered = new ArrayList<>();
-    private final UncaughtErrors.Stopping errors;
+    private final List<PreviousHandler> registered = new ArrayList<>();
+    private final UncaughtErrors.Registration errors;
 
-    private DrillSignals(UncaughtErrors.Stopping errors) {
+    private DrillSignals(UncaughtErrors.Registration errors) {
         this.errors = errors;
     }
 
@@ -33,7 +33,7 @@ public final class DrillSignals implements AutoCloseable {
      */
     public static DrillSignals cancelling(Runner runner, LiveLine line, Supplier<String> left) {
         AtomicBoolean asked = new AtomicBoolean();
-        return handling(runner, name -> {
+        return install(runner, name -> {
             boolean first = asked.compareAndSet(false, true);
             boolean cancels = runner.cancel(name);
             line.println(describe(first, cancels) + left.get());
@@ -46,7 +46,7 @@ public final class DrillSignals implements AutoCloseable {
      * @param runner runs the drill
      */
     public static DrillSignals finishing(Runner runner) {
-        return handling(runner, name -> {
+        return install(runner, name -> {
             if (name.equals("INT")) {
                 runner.finish();
             } else {
@@ -55,10 +55,10 @@ public final class DrillSignals implements AutoCloseable {
         });
     }
 
-    private static DrillSignals handling(Runner runner, Consumer<String> handler) {
+    private static DrillSignals install(Runner runner, Consumer<String> handler) {
         DrillSignals interrupts = new DrillSignals(UncaughtErrors.stoppedBy(runner::abort));
         for (String name : List.of("INT", "TERM", "HUP")) {
-            interrupts.registered.add(new Registered(name, Signals.register(name, () -> handler.accept(name))));
+            interrupts.registered.add(new PreviousHandler(name, Signals.register(name, () -> handler.accept(name))));
         }
         return interrupts;
     }

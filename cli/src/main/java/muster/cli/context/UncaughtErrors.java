@@ -32,7 +32,7 @@ public final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
      *
      * @param stopping cancels the drill; receives the reason
      */
-    static Stopping stoppedBy(Consumer<String> stopping) {
+    static Registration stoppedBy(Consumer<String> stopping) {
         if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof UncaughtErrors errors)) {
             return () -> {};
         }
@@ -42,7 +42,7 @@ public final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
     }
 
     /** Ends the handling that {@link #stoppedBy} started. */
-    interface Stopping extends AutoCloseable {
+    interface Registration extends AutoCloseable {
         @Override
         void close();
     }

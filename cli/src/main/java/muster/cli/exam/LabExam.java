@@ -15,7 +15,7 @@ import muster.sites.exam.ReferenceSolution;
 public record LabExam(CliContext context, Lab lab) implements ExamCluster {
 
     @Override
-    public AttendedRun.Result observe(Drill drill, AttendedRun.Attendant attendant) throws InterruptedException {
+    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity attendant) throws InterruptedException {
         return new AttendedRun(context).run(drill, attendant);
     }
 

@@ -62,7 +62,7 @@ public final class LabPractice implements PracticeCluster {
                                 Stream.concat(
                                                 dialog.notes().stream(),
                                                 lab.typedSince(observed.start()).stream()
-                                                        .map(command -> new PracticeResult.Moment(
+                                                        .map(command -> new PracticeResult.DebriefLine(
                                                                 Duration.between(observed.start(), command.at()),
                                                                 "%s# %s".formatted(command.member(), command.text()))))
                                         .toList(),

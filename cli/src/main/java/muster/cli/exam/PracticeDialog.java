@@ -23,7 +23,7 @@ final class PracticeDialog {
     private final CliContext context;
     private final PracticeCluster cluster;
     private final Incident incident;
-    private final List<PracticeResult.Moment> notes = new ArrayList<>();
+    private final List<PracticeResult.DebriefLine> notes = new ArrayList<>();
     private final AtomicReference<@Nullable Instant> happened = new AtomicReference<>();
     private volatile Instant start = Instant.now();
     private @Nullable Duration noticed;
@@ -126,12 +126,12 @@ final class PracticeDialog {
     /** Keeps what the person typed besides Enter. */
     private synchronized void note(String text) {
         if (!text.isEmpty()) {
-            notes.add(new PracticeResult.Moment(now(), "you: " + text));
+            notes.add(new PracticeResult.DebriefLine(now(), "you: " + text));
         }
     }
 
     /** Returns what the person typed besides answers, with the times. */
-    synchronized List<PracticeResult.Moment> notes() {
+    synchronized List<PracticeResult.DebriefLine> notes() {
         return List.copyOf(notes);
     }
 

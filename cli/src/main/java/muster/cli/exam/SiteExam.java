@@ -46,7 +46,7 @@ public final class SiteExam implements ExamCluster {
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(60);
 
     /** The exam. */
-    public interface Inside {
+    public interface ExamAction {
         int run(ExamCluster cluster) throws InterruptedException;
     }
 
@@ -73,7 +73,7 @@ public final class SiteExam implements ExamCluster {
      * @return the exit code
      * @throws UserException if the exam is not possible or not allowed there, or if the site is not healthy afterwards
      */
-    public static int inside(CliContext context, String name, Duration length, Inside inside)
+    public static int inside(CliContext context, String name, Duration length, ExamAction inside)
             throws InterruptedException {
         SiteEntry entry = context.sites().registry().find(name);
         // Refuses plain hosts before anything is contacted.
@@ -99,7 +99,7 @@ public final class SiteExam implements ExamCluster {
     }
 
     @Override
-    public AttendedRun.Result observe(Drill drill, AttendedRun.Attendant attendant) throws InterruptedException {
+    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity attendant) throws InterruptedException {
         AttendedRun.Result observed = new AttendedRun(context, ArmedFaults.byHand(faults))
                 .run(site.postgres(), site.sites(), drill, attendant);
         leftBroken = Stream.concat(Stream.of(observed.evidence()), observed.evidence().secondary().stream())

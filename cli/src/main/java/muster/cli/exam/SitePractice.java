@@ -96,7 +96,7 @@ public final class SitePractice {
                     Suggestion.of("muster practice --site %s", entry.name()).text() + " " + options);
         } else {
             terminal.err()
-                    .println("\nNothing was broken: %s."
+                    .println("\nNo fault was injected: %s."
                             .formatted(IncompleteRun.why(run.evidence()).orElse("you ended the practice")));
         }
         OpenFaults.requireNone(context.state());
@@ -111,10 +111,10 @@ public final class SitePractice {
 
     private void debrief(AttendedRun.Result run, PracticeDialog dialog, String again) {
         PracticeResult result = dialog.result();
-        List<PracticeResult.Moment> others = new ArrayList<>(dialog.notes());
+        List<PracticeResult.DebriefLine> others = new ArrayList<>(dialog.notes());
         others.addAll(roles(run, result.happened()));
         typed.since(run.start())
-                .forEach(command -> others.add(new PracticeResult.Moment(
+                .forEach(command -> others.add(new PracticeResult.DebriefLine(
                         Duration.between(run.start(), command.at()),
                         "%s# %s".formatted(command.member(), command.text()))));
         Terminal terminal = context.terminal();
@@ -127,23 +127,23 @@ public final class SitePractice {
      *
      * @param happened the time of the incident by the dialog's clock
      */
-    private static List<PracticeResult.Moment> roles(AttendedRun.Result observed, Duration happened) {
+    private static List<PracticeResult.DebriefLine> roles(AttendedRun.Result observed, Duration happened) {
         Interval injected =
                 observed.evidence().events(Event.FaultInjected.class).getFirst().command();
-        List<PracticeResult.Moment> moments = new ArrayList<>();
+        List<PracticeResult.DebriefLine> moments = new ArrayList<>();
         Findings findings = observed.findings();
         boolean postgres = findings.facts().store().equals(LabSite.POSTGRES);
         List<Findings.Lane> lanes = new ArrayList<>(findings.lanes());
         findings.secondary().forEach(store -> lanes.addAll(store.lanes()));
         for (Findings.Lane lane : lanes) {
             String before = "";
-            for (Findings.Stretch stretch : lane.stretches()) {
+            for (Findings.RolePeriod stretch : lane.stretches()) {
                 if (!before.isEmpty() && !stretch.state().equals(before)) {
                     // Consequences that were seen while the fault was still being injected come after it.
                     long at = stretch.fromNanos() < injected.fromNanos()
                             ? stretch.fromNanos()
                             : Math.max(stretch.fromNanos(), injected.toNanos() + 1);
-                    moments.add(new PracticeResult.Moment(
+                    moments.add(new PracticeResult.DebriefLine(
                             happened.plusNanos(at - injected.toNanos()),
                             "%s: %s"
                                     .formatted(
@@ -160,7 +160,7 @@ public final class SitePractice {
         return moments;
     }
 
-    private static String describe(Findings.Stretch stretch, String term) {
+    private static String describe(Findings.RolePeriod stretch, String term) {
         return switch (stretch.state()) {
             case "leader" -> "leads, %s %d".formatted(term, stretch.term());
             case "follower" -> "follows the leader";

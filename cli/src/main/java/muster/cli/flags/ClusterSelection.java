@@ -40,7 +40,7 @@ public final class ClusterSelection {
                             String.join(", ", sites)),
                     Suggestion.of("%s --site %s", command, sites.getFirst()));
         }
-        Path file = SiteFlags.usual(context.environment());
+        Path file = SiteFlags.defaultKubeconfig(context.environment());
         if (Files.isRegularFile(file)) {
             Kubeconfig kubeconfig = Kubeconfig.read(file, null);
             throw new UserException(

@@ -48,11 +48,11 @@ public final class LabFlags {
     /** Returns the requested lab; the drill's requirements determine everything else. */
     public LabSpec spec(Drill drill) {
         LabSpec base = drill.store().equals(LabSite.POSTGRES) ? LabSpec.PAIR : LabSpec.USUAL;
-        LabSpec withDisks = breaks(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
-        return spec(breaks(drill, ClockJump.class) && base.postgres() > 0 ? withDisks.withClocks() : withDisks);
+        LabSpec withDisks = injects(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
+        return spec(injects(drill, ClockJump.class) && base.postgres() > 0 ? withDisks.withClocks() : withDisks);
     }
 
-    private static boolean breaks(Drill drill, Class<? extends Fault> fault) {
+    private static boolean injects(Drill drill, Class<? extends Fault> fault) {
         return drill.injects().stream().anyMatch(inject -> fault.isInstance(inject.fault()));
     }
 

@@ -58,7 +58,7 @@ public final class RecoveryFlags {
     }
 
     private static UserException notSelected(CliContext context) {
-        List<RecoveryEntry.Begun> open = OpenRecovery.all(context.sites());
+        List<RecoveryEntry.Started> open = OpenRecovery.all(context.sites());
         if (!open.isEmpty()) {
             return OpenRecovery.refusal(open);
         }

@@ -58,7 +58,7 @@ public final class ServerFlags {
                             shown),
                     example);
         }
-        ServerAddress.mistake(given).ifPresent(mistake -> {
+        ServerAddress.findInvalidParameter(given).ifPresent(mistake -> {
             throw UserException.usage(
                     ErrorMessage.of("invalid-address", "%s: %s: %s", flag, shown, mistake),
                     "postgresql://10.0.0.1:5432/postgres?sslmode=verify-full");

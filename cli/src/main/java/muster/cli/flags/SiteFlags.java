@@ -89,7 +89,8 @@ public final class SiteFlags {
             return K3sCluster.of(cli.sites().registry().find(site));
         }
         requireOneAccess(ssh, agent);
-        Kubeconfig read = Kubeconfig.read(kubeconfig == null ? usual(cli.environment()) : kubeconfig, context);
+        Kubeconfig read =
+                Kubeconfig.read(kubeconfig == null ? defaultKubeconfig(cli.environment()) : kubeconfig, context);
         return new K3sCluster(read.context(), read, ssh, agent, false);
     }
 
@@ -116,7 +117,7 @@ public final class SiteFlags {
     }
 
     /** Returns the kubeconfig that kubectl would use. If {@code KUBECONFIG} lists several files, this is the first. */
-    static Path usual(Map<String, String> environment) {
+    static Path defaultKubeconfig(Map<String, String> environment) {
         String named = environment.getOrDefault("KUBECONFIG", "");
         return named.isEmpty()
                 ? Path.of(environment.getOrDefault("HOME", "."), ".kube", "config")

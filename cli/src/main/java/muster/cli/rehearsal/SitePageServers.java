@@ -41,7 +41,7 @@ public final class SitePageServers implements PageServers {
                 throw new UserException(
                         ErrorMessage.of(
                                 "page-needs-values",
-                                "a command of the page has a word in capitals that only you can replace: %s",
+                                "a command of the page has a placeholder that you must replace: %s",
                                 command.text()),
                         "follow that page by hand; muster runbook DRILL --site NAME prints it");
             }
@@ -139,7 +139,7 @@ public final class SitePageServers implements PageServers {
                             ShellCommand.of("timeout", Integer.toString(SECONDS), "sh", "-c", text),
                             Duration.ofSeconds(SECONDS + 5L));
         } catch (ClusterException e) {
-            // A fault can take away the way to its node. The operator sees the same.
+            // A fault can cut off access to its node. The operator sees the same.
             return new Shell.Result(UNREACHABLE, "", e.getMessage() + "\n");
         }
     }

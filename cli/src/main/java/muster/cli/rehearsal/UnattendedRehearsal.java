@@ -43,9 +43,9 @@ public final class UnattendedRehearsal {
             throws InterruptedException {
         FirstInjection injection = new FirstInjection(script.drill());
         List<RehearsedCommand> rehearsed = new ArrayList<>();
-        DrillCommandRunner.Rehearsed run;
+        DrillCommandRunner.FinishedRun run;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<DrillCommandRunner.Rehearsed> running = threads.submit(() -> {
+            Future<DrillCommandRunner.FinishedRun> running = threads.submit(() -> {
                 try {
                     return new DrillCommandRunner(context, false, confirmation, new MetricsFlags())
                             .rehearse(script.drill(), script.text(), cluster, injection);

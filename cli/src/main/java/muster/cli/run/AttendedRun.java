@@ -38,7 +38,7 @@ public final class AttendedRun {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     /** What happens during the observation. The observation ends when this returns, or with its drill. */
-    public interface Attendant {
+    public interface Activity {
         void attend(Instant start, LiveLine line) throws InterruptedException;
     }
 
@@ -69,7 +69,7 @@ public final class AttendedRun {
     }
 
     /** Observes the stores of the drill in the lab, and writes the report. Throws what the attendant throws. */
-    public Result run(Drill drill, Attendant attendant) throws InterruptedException {
+    public Result run(Drill drill, Activity attendant) throws InterruptedException {
         return run(drill, attendant, _ -> {});
     }
 
@@ -78,7 +78,7 @@ public final class AttendedRun {
      *
      * @param subscriber receives each event of the run
      */
-    public Result run(Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber) throws InterruptedException {
+    public Result run(Drill drill, Activity attendant, Consumer<JournalEntry> subscriber) throws InterruptedException {
         List<String> others = drill.secondaryStores();
         try (OpenCluster cluster = others.isEmpty()
                 ? context.sites().drillCluster(drill.store())
@@ -93,7 +93,7 @@ public final class AttendedRun {
      * Observes an open site, injects the faults without announcing them, and writes the report. Throws what the attendant throws.
      */
     public Result runUnannounced(
-            OpenCluster cluster, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+            OpenCluster cluster, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         unannounced = true;
         return run(cluster, List.of(cluster.site()), drill, attendant, subscriber);
@@ -104,13 +104,13 @@ public final class AttendedRun {
      *
      * @param sites the site, once for each observed store
      */
-    public Result run(OpenCluster cluster, List<Site> sites, Drill drill, Attendant attendant)
+    public Result run(OpenCluster cluster, List<Site> sites, Drill drill, Activity attendant)
             throws InterruptedException {
         return run(cluster, sites, drill, attendant, _ -> {});
     }
 
     private Result run(
-            OpenCluster cluster, List<Site> sites, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+            OpenCluster cluster, List<Site> sites, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         try {
             Instant asked = Instant.now();
@@ -129,13 +129,13 @@ public final class AttendedRun {
         }
     }
 
-    private RunFolder observe(OpenCluster cluster, Drill drill, Attendant attendant, Consumer<JournalEntry> subscriber)
+    private RunFolder observe(OpenCluster cluster, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         Terminal terminal = context.terminal();
         Plan plan = new Planner(cluster.site())
                 .plan(
                         drill,
-                        StatusProbe.around(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE));
+                        StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE));
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
             Runner runner =
                     new Runner(cluster.runContext(), context.state(), List.of(subscriber, this::noticeBegin), _ -> {});
@@ -162,7 +162,7 @@ public final class AttendedRun {
         }
     }
 
-    private void attend(Runner runner, Attendant attendant, LiveLine line) {
+    private void attend(Runner runner, Activity attendant, LiveLine line) {
         try {
             begun.await();
             start = Instant.now();

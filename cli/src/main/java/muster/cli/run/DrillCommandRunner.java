@@ -56,11 +56,11 @@ public final class DrillCommandRunner {
     }
 
     /** A run with its findings. */
-    public record Rehearsed(RunFolder folder, Findings findings) {}
+    public record FinishedRun(RunFolder folder, Findings findings) {}
 
     /** Runs a drill and prints its findings. Returns the findings' exit code. */
     public int record(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
-        Rehearsed rehearsed = rehearse(drill, text, cluster);
+        FinishedRun rehearsed = rehearse(drill, text, cluster);
         print(rehearsed.findings(), rehearsed.folder());
         if (collector.isPresent()) {
             TraceFlags.send(collector.get(), rehearsed.folder(), context.terminal());
@@ -69,7 +69,7 @@ public final class DrillCommandRunner {
     }
 
     /** Runs a drill with its progress on standard error. Prints nothing on standard output. */
-    public Rehearsed rehearse(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
+    public FinishedRun rehearse(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
         return rehearse(drill, text, cluster, _ -> {});
     }
 
@@ -78,11 +78,11 @@ public final class DrillCommandRunner {
      *
      * @param subscriber receives each event of the run
      */
-    public Rehearsed rehearse(Drill drill, String text, OpenCluster cluster, Consumer<JournalEntry> subscriber)
+    public FinishedRun rehearse(Drill drill, String text, OpenCluster cluster, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         Terminal terminal = context.terminal();
         LeadershipView view =
-                StatusProbe.around(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
+                StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
         Plan plan = new Planner(cluster.site()).plan(drill, view);
         terminal.err().print(new PlanScreen(terminal.errStyle()).show(plan));
         terminal.err().println();
@@ -91,7 +91,7 @@ public final class DrillCommandRunner {
         RunFolder folder =
                 run(new RunRequest(drill, text, plan, context.command(), context.version()), cluster, subscriber);
         keepServerLogs(cluster, began, folder);
-        return new Rehearsed(folder, report(drill, folder));
+        return new FinishedRun(folder, report(drill, folder));
     }
 
     private RunFolder run(RunRequest request, OpenCluster cluster, Consumer<JournalEntry> subscriber)

@@ -1,12 +1,18 @@
 package muster.cli.run;
 
+import java.util.Set;
+import java.util.function.Supplier;
 import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
 import muster.engine.drill.Drill;
+import muster.engine.history.UserException;
 import muster.lab.Lab;
-import muster.lab.LabFacts;
+import muster.lab.LabSite;
+import muster.lab.LabSpec;
+import muster.lab.TimerProfile;
 import muster.sites.OpenCluster;
 import muster.sites.lab.EphemeralLab;
+import muster.sites.recovery.Preflight;
 
 /**
  * Runs an action inside the lab. It starts the lab if necessary, and stops it afterwards if a run started it. A process outside the lab's
@@ -14,41 +20,61 @@ import muster.sites.lab.EphemeralLab;
  */
 public final class LabSession {
 
-    /** The action. */
-    public interface Inside {
-        int run(OpenCluster cluster) throws InterruptedException;
+    /** What a command does with the lab, or with a cluster. Returns the exit code. */
+    public interface SessionAction<T> {
+        int run(T target) throws InterruptedException;
     }
+
+    private static final LabSpec BOTH_STORES = new LabSpec(3, TimerProfile.STOCK, 2);
 
     private final CliContext context;
-    private final LabFlags flags;
     private final boolean keep;
-    private final Drill drill;
 
-    /**
-     * @param context the state folder, terminal, environment and arguments
-     * @param flags specify the lab
-     * @param keep false to stop a lab that a run started
-     * @param drill the drill; a new lab gets the store and the features that it needs
-     */
-    public LabSession(CliContext context, LabFlags flags, boolean keep, Drill drill) {
+    /** @param keep true to keep a lab that this command started */
+    public LabSession(CliContext context, boolean keep) {
         this.context = context;
-        this.flags = flags;
         this.keep = keep;
-        this.drill = drill;
     }
 
-    public int inside(Inside inside) throws InterruptedException {
-        Lab lab = new LabUpProgress(context).enter(() -> flags.spec(drill), keep);
-        LabFacts facts = lab.facts();
-        if (!facts.spec().has(drill.store())) {
-            throw lab.without(drill.store());
-        }
-        flags.refuseOther(facts.spec());
+    /**
+     * Runs the action on the cluster of a drill. A new lab gets the store and the features that the drill needs.
+     *
+     * @throws UserException if a lab is up that lacks the store, or does not match the flags
+     */
+    public int forDrill(Drill drill, LabFlags flags, SessionAction<OpenCluster> action) throws InterruptedException {
+        Lab lab = enter(() -> flags.spec(drill), Set.of(drill.store()));
+        flags.refuseOther(lab.facts().spec());
+        return use(lab, _ -> {
+            try (OpenCluster cluster = context.sites().drillCluster(drill.store())) {
+                return action.run(cluster);
+            }
+        });
+    }
 
-        try (EphemeralLab _ = new EphemeralLab(context.sites(), context.command(), context::notice, keep);
-                OpenCluster cluster = context.sites().drillCluster(drill.store())) {
+    /**
+     * Runs the action on a lab with etcd and PostgreSQL. A new lab gets three members and two servers.
+     *
+     * @throws UserException if a lab is up that lacks one of the stores, or a drill has left faults open
+     */
+    public int withBothStores(SessionAction<Lab> action) throws InterruptedException {
+        Preflight.require(context.sites());
+        return use(enter(() -> BOTH_STORES, LabSite.STORES), action);
+    }
+
+    private Lab enter(Supplier<LabSpec> spec, Set<String> stores) throws InterruptedException {
+        Lab lab = new LabUpProgress(context).enter(spec, keep);
+        for (String store : stores) {
+            if (!lab.facts().spec().has(store)) {
+                throw lab.without(store);
+            }
+        }
+        return lab;
+    }
+
+    private int use(Lab lab, SessionAction<Lab> action) throws InterruptedException {
+        try (EphemeralLab _ = new EphemeralLab(context.sites(), context.command(), context::notice, keep)) {
             context.launcher().stopWatchdog();
-            return inside.run(cluster);
+            return action.run(lab);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class SiteSession {
         this.set = set;
     }
 
-    public int inside(Drill drill, LabSession.Inside inside) throws InterruptedException {
+    public int inside(Drill drill, LabSession.SessionAction<OpenCluster> inside) throws InterruptedException {
         SiteFaultPolicy allowed = new SiteFaultPolicy(context.sites().registry().find(site), ZonedDateTime::now);
         allowed.requireAnything();
         new ManualStepPrompt(context.terminal()).requireFor(drill);

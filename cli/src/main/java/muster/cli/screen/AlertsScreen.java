@@ -45,7 +45,7 @@ public final class AlertsScreen {
             case AlertFinding.FiresIfItLasts fires ->
                 "would fire %s after the fault, if the fault lasted%s"
                         .formatted(between(fires.least(), fires.most()), of(fires.phases()));
-            case AlertFinding.FiresWithoutFault _ -> "FIRES before anything is broken";
+            case AlertFinding.FiresWithoutFault _ -> "FIRES before the fault";
             case AlertFinding.Silent silent when silent.without().isEmpty() -> "silent";
             case AlertFinding.Silent silent ->
                 "silent; the run has no data of %s".formatted(String.join(", ", silent.without()));

@@ -22,10 +22,10 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     private final LiveLine line;
     private final Style style;
 
-    private record Begun(String word, long atNanos) {}
+    private record RunningStep(String word, long atNanos) {}
 
     /** The steps that have started but not ended, the innermost last. */
-    private final Map<String, Begun> began = new LinkedHashMap<>();
+    private final Map<String, RunningStep> began = new LinkedHashMap<>();
 
     private final Map<Integer, String> affected = new HashMap<>();
     private final Map<Integer, Long> recoveryDeadlines = new HashMap<>();
@@ -114,12 +114,12 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     }
 
     private void begin(Event.StepStarted step, long atNanos) {
-        began.put(step.step(), new Begun(step.name(), atNanos));
+        began.put(step.step(), new RunningStep(step.name(), atNanos));
         resume();
     }
 
     private void end(Event.StepEnded step, long atNanos) {
-        Begun begun = began.remove(step.step());
+        RunningStep begun = began.remove(step.step());
         // The faults of an inject step, and the result of an await step, have their own lines.
         if (begun == null || begun.word().equals("inject") || begun.word().equals("await")) {
             return;
@@ -134,7 +134,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     private void reached(Event.RedundancyReached reached) {
         long since = began.values().stream()
                 .filter(begun -> begun.word().equals("await"))
-                .mapToLong(Begun::atNanos)
+                .mapToLong(RunningStep::atNanos)
                 .max()
                 .orElse(reached.reached().fromNanos());
         done("redundancy", reached.reached().toNanos() - since, reached.text());
@@ -145,7 +145,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             done("clean up", null, "%d keys deleted, none left".formatted(removed.keys()));
             return;
         }
-        printProblem("clean up", "%d keys of the workload are still there".formatted(removed.left()));
+        printProblem("clean up", "%d keys of the workload are left".formatted(removed.left()));
     }
 
     private String name(int injection) {
@@ -172,7 +172,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
         return Paragraph.labelled("  %s %-11s %7s ".formatted(mark, what, took), 25, text);
     }
 
-    private @Nullable Supplier<String> live(Begun step) {
+    private @Nullable Supplier<String> live(RunningStep step) {
         LiveStats running = liveStats;
         if (running == null) {
             return null;

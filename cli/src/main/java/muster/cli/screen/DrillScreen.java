@@ -118,7 +118,7 @@ public final class DrillScreen {
     private static void runbook(StringBuilder screen, Drill drill) {
         Runbook runbook = drill.runbook();
         add(screen, "pager", runbook.pager());
-        SiteKind kind = SiteKind.usual(drill);
+        SiteKind kind = SiteKind.defaultFor(drill);
         steps(screen, "first", runbook.first(), kind);
         runbook.decide()
                 .forEach(row -> add(

@@ -27,7 +27,7 @@ public final class FindingsScreen {
         if (!findings.secondary().isEmpty()) {
             screen.append(new SecondaryWorkloadScreen(style).show(findings)).append('\n');
         }
-        Findings.Accounts accounts = findings.accounts();
+        Findings.WriteCounts accounts = findings.accounts();
         add(screen, "writes", accountsLine(accounts));
         add(
                 screen,
@@ -68,7 +68,7 @@ public final class FindingsScreen {
         return screen.toString();
     }
 
-    private void verdict(StringBuilder screen, Findings.Judged judged) {
+    private void verdict(StringBuilder screen, Findings.CheckResult judged) {
         String label = "  " + judged.check();
         String gap = " ".repeat(Math.max(1, 23 - label.length()));
         String word = judged.verdict().equals("broken") ? "BROKEN" : judged.verdict();
@@ -82,7 +82,7 @@ public final class FindingsScreen {
     }
 
     /** True if the allowed value must be shown: if it is a limit, or if the check does not hold. */
-    private static boolean limited(Findings.Judged judged) {
+    private static boolean limited(Findings.CheckResult judged) {
         return judged.allows().startsWith("at most") || !judged.verdict().equals("holds");
     }
 
@@ -97,7 +97,7 @@ public final class FindingsScreen {
         }
     }
 
-    private static String accountsLine(Findings.Accounts accounts) {
+    private static String accountsLine(Findings.WriteCounts accounts) {
         String acknowledgement = "%d attempted: %d acknowledged%s, %d refused, %d unknown"
                 .formatted(
                         accounts.attempted(),

@@ -39,7 +39,7 @@ public final class LabScreen {
                 .forEach(member ->
                         screen.append("    psql -p \"$PGPORT_%s\"\n".formatted(Paragraph.line(member.name()))));
         if (status.ephemeral()) {
-            screen.append("  A run brought it up and takes it down. To keep it: muster lab up\n");
+            screen.append("  A run started it and will stop it. To keep it: muster lab up\n");
         }
         return screen.toString();
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.exam.PracticeResult;
-import muster.engine.exam.PracticeResult.Moment;
+import muster.engine.exam.PracticeResult.DebriefLine;
 import muster.engine.history.Member;
 import muster.pages.view.ExamView;
 import muster.sites.registry.SiteEntry;
@@ -67,12 +67,12 @@ public final class PracticeScreen {
      * @param others what else happened meanwhile, and what the person typed
      * @param again the command that repeats this incident
      */
-    public String debriefing(PracticeResult result, List<Moment> others, String again) {
+    public String debriefing(PracticeResult result, List<DebriefLine> others, String again) {
         StringBuilder screen = new StringBuilder("\n")
                 .append(style.strong(result.repaired() == null ? "Muster repaired it, not you." : "You repaired it."))
                 .append("\n\n");
         Stream.concat(result.moments().stream(), others.stream())
-                .sorted(Comparator.comparing(Moment::at))
+                .sorted(Comparator.comparing(DebriefLine::at))
                 .forEach(moment -> screen.append(Paragraph.labelled(
                                 "  %6s".formatted(ExamView.clock(moment.at())), COLUMN, moment.text()))
                         .append('\n'));

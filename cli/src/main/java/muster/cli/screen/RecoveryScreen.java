@@ -17,7 +17,7 @@ public final class RecoveryScreen {
     private static final int COLUMN = 13;
 
     /** Returns the state of each server, the surviving server, and every command with its node. */
-    public String plan(RecoveryEntry.Begun begun, List<PlannedStep> steps) {
+    public String plan(RecoveryEntry.Started begun, List<PlannedStep> steps) {
         StringBuilder text = new StringBuilder("Servers and their reported state, the newest log first:\n");
         List<MemberReport> ranked = new SurvivorSelection(begun.site(), begun.accounts()).ranked();
         ranked.forEach(account -> line(text, account.node(), account.describe()));
@@ -66,7 +66,7 @@ public final class RecoveryScreen {
      * @param ending the result of the recovery
      * @param lostKeys the path of the file with all keys whose changes were discarded
      */
-    public String ending(RecoveryEntry.Begun begun, EtcdRecovery.Ending ending, String lostKeys) {
+    public String ending(RecoveryEntry.Started begun, EtcdRecovery.RecoveryResult ending, String lostKeys) {
         StringBuilder text = new StringBuilder("\n%d of %d servers vote, in term %d.\n\n"
                 .formatted(ending.voters(), begun.servers().size(), ending.term()));
         line(text, "serves", "after " + seconds(ending.serves()));
@@ -80,7 +80,7 @@ public final class RecoveryScreen {
         return text.toString();
     }
 
-    private static String lost(RecoveryEntry.Begun begun, DiscardedData loss) {
+    private static String lost(RecoveryEntry.Started begun, DiscardedData loss) {
         String silent = begun.accounts().stream()
                 .filter(account -> account.place() == null)
                 .map(MemberReport::node)

@@ -19,7 +19,7 @@ final class SecondaryWorkloadScreen {
     String show(Findings findings) {
         StringBuilder screen = new StringBuilder();
         screen.append("  ").append(style.strong("One timeline")).append(", seconds from the injection\n");
-        for (Findings.Moment moment : findings.timeline()) {
+        for (Findings.TimelineEntry moment : findings.timeline()) {
             String when = "%9.2f".formatted(moment.at().toNanos() / 1e9);
             screen.append(Paragraph.labelled(when, MOMENT, "%s: %s".formatted(moment.of(), moment.text())))
                     .append('\n');
@@ -36,7 +36,7 @@ final class SecondaryWorkloadScreen {
     private static String describe(Findings.SecondaryFindings secondary, long zeroNanos) {
         Findings.Gap gap = secondary.writes();
         Interval window = gap.window();
-        Findings.Accounts accounts = secondary.accounts();
+        Findings.WriteCounts accounts = secondary.accounts();
         Findings.Comparison prediction = secondary.prediction();
         return "%s; %s; %s; lost: %s"
                 .formatted(

@@ -49,7 +49,7 @@ public final class SiteListScreen {
                 screen,
                 "allowed",
                 site.allowance() == null
-                        ? "nothing may be broken (muster site allow %s)".formatted(site.name())
+                        ? "no faults allowed (muster site allow %s)".formatted(site.name())
                         : Objects.requireNonNull(site.allowance()).describe());
         if (hosts != null) {
             screen.append('\n');

@@ -132,7 +132,7 @@ public final class SplitBrainScreen {
     }
 
     /** Warns that a server's machine has no room for a full copy of the data. */
-    public String noRoom(String server, LosingNode.Room room) {
+    public String noRoom(String server, LosingNode.CopySpace room) {
         StringBuilder screen = new StringBuilder();
         line(screen, "ROOM", "%s: no full copy of its data can be kept: %s".formatted(server, room.describe()));
         return screen.toString();

@@ -159,7 +159,7 @@ final class FilterCalibration {
                 List.of(),
                 new Runbook("-", "-", "-", "-"));
         Plan plan = new Planner(site)
-                .plan(drill, StatusProbe.around(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
+                .plan(drill, StatusProbe.pollAll(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
         Runner runner = new Runner(
                 new RunContext(site, store),
                 state,

@@ -152,7 +152,7 @@ final class MonitoringCost {
 
     private RunFolder run(Runner runner) throws InterruptedException {
         Plan plan = new Planner(site)
-                .plan(drill, StatusProbe.around(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
+                .plan(drill, StatusProbe.pollAll(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
         RunFolder folder = runner.run(new RunRequest(drill, "", plan, "benchmark", "0"));
         // Run folders are named by the second, so two runs must not start in the same one.
         Thread.sleep(Duration.ofSeconds(1));

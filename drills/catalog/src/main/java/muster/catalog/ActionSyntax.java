@@ -14,29 +14,28 @@ final class ActionSyntax {
     static final Choice<Action> SHAPE = new Choice<>(
             "action",
             List.of(
-                    new ChoiceWord.Bare<>("promote", "A standby becomes primary.", new Action.Promote()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>("promote", "A standby becomes primary.", new Action.Promote()),
+                    new ChoiceWord.WithoutValue<>(
                             "rejoin", "A former primary becomes a standby of the present one.", new Action.Rejoin()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "rebuild", "A standby's data is copied again from its primary.", new Action.Rebuild()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "replace",
-                            "A member whose data is gone leaves, comes again as a learner, and is promoted.",
+                            "Removes a member that lost its data, adds it as a learner, and promotes it.",
                             new Action.Replace()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "cancel-waiting",
                             "Cancels the wait of commits for a synchronous standby. Their clients get a success with a warning.",
                             new Action.CancelWaiting()),
-                    new ChoiceWord.Bare<>(
-                            "snapshot", "A snapshot of etcd is saved. A K3s cluster only.", new Action.Snapshot()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
+                            "snapshot", "A snapshot of etcd is saved. K3s only.", new Action.Snapshot()),
+                    new ChoiceWord.WithoutValue<>(
                             "recover",
-                            "etcd is rebuilt from a surviving member after a permanent quorum loss. A K3s cluster only.",
+                            "etcd is rebuilt from a surviving member after a permanent quorum loss. K3s only.",
                             new Action.Recover()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "restore",
-                            "etcd is rebuilt from the snapshot that the drill saved on the member. A K3s cluster"
-                                    + " only.",
+                            "etcd is rebuilt from the snapshot that the drill saved on the member. K3s only.",
                             new Action.Restore())),
             Map.of(),
             Optional.empty());

@@ -49,8 +49,8 @@ final class DecisionSyntax {
             new Choice<>(
                     "profile",
                     List.of(
-                            new ChoiceWord.Bare<>("stock", "Heartbeat 100 ms, election 1000 ms.", "stock"),
-                            new ChoiceWord.Bare<>("k3s", "Heartbeat 500 ms, election 5000 ms.", "k3s"))),
+                            new ChoiceWord.WithoutValue<>("stock", "Heartbeat 100 ms, election 1000 ms.", "stock"),
+                            new ChoiceWord.WithoutValue<>("k3s", "Heartbeat 500 ms, election 5000 ms.", "k3s"))),
             Optional.of(""));
 
     private static final Fields<DecisionOption> OPTION = new Fields<>(
@@ -64,7 +64,7 @@ final class DecisionSyntax {
 
     private static final Field<List<LocatedValue<DecisionOption>>> OPTIONS = new Field<>(
             "options",
-            "What can be chosen; the first unless its figures are clearly worse.",
+            "The options. The first is chosen unless its figures are clearly worse.",
             new ListShape<>("option", OPTION));
 
     private static final Fields<DrillDecision> OWN = new Fields<>(

@@ -70,7 +70,7 @@ public final class DrillSchema {
         json.writeStartObject();
         json.writeStringField("$schema", DIALECT);
         json.writeStringField("title", "A drill of Muster");
-        json.writeStringField("$comment", "Made from the reader's table of words; a test compares the two.");
+        json.writeStringField("$comment", "Generated from the drill reader's syntax; a test compares the two.");
         body(DrillSyntax.SHAPE);
         json.writeObjectFieldStart("$defs");
         while (!pending.isEmpty()) {
@@ -178,8 +178,8 @@ public final class DrillSchema {
     private void id(ChoiceWord<?> word) throws IOException {
         json.writeStringField("description", word.doc());
         switch (word) {
-            case ChoiceWord.Bare<?> bare -> json.writeStringField("const", bare.word());
-            case ChoiceWord.Valued<?, ?> valued ->
+            case ChoiceWord.WithoutValue<?> bare -> json.writeStringField("const", bare.word());
+            case ChoiceWord.WithValue<?, ?> valued ->
                 fields(List.of(new Field<>(valued.word(), valued.doc(), valued.shape())));
         }
     }

@@ -35,47 +35,45 @@ import muster.engine.history.Terminology;
 final class DrillSyntax {
 
     private static final Field<String> TITLE =
-            new Field<>("title", "What happens, in a few words.", new ProseShape(72, true));
+            new Field<>("title", "Short title of the drill.", new ProseShape(72, true));
 
     private static final Field<String> BELIEVES =
             new Field<>("believes", "The claim that the drill tests, in one sentence.", new ProseShape(240, true));
 
     private static final Field<List<LocatedValue<String>>> TEACHES = new Field<>(
             "teaches",
-            "Words that the drill can be found by.",
+            "Search keywords.",
             new ListShape<>(
                     "tag",
                     new FormattedShape<>(
-                            "small letters, digits and hyphens such as leader-election",
+                            "lowercase letters, digits and hyphens such as leader-election",
                             Pattern.compile("^[a-z0-9]+(-[a-z0-9]+)*$"),
                             Optional::of)));
 
     private static final Field<String> STORE = new Field<>(
             "store",
-            "Which servers are broken.",
+            "Store under test.",
             new Choice<>(
                     "store",
                     List.of(
-                            new ChoiceWord.Bare<>("etcd", "An etcd cluster.", "etcd"),
-                            new ChoiceWord.Bare<>("postgres", "A PostgreSQL primary and its standbys.", "postgres"),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>("etcd", "An etcd cluster.", "etcd"),
+                            new ChoiceWord.WithoutValue<>(
+                                    "postgres", "A PostgreSQL primary and its standbys.", "postgres"),
+                            new ChoiceWord.WithoutValue<>(
                                     "kubernetes",
                                     "The API servers of a K3s cluster; clients read and write ConfigMaps.",
                                     "kubernetes"),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "k3s-pods",
                                     "As kubernetes; a local read asks a pod on the server's node instead.",
                                     "k3s-pods"),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "k3s-scheduler",
-                                    "The API servers of a K3s cluster; a write is a pod that is bound to a node, and who"
-                                            + " holds the scheduler's lease leads.",
+                                    "The API servers of a K3s cluster; a write schedules a pod. The leader is the holder of the scheduler's lease.",
                                     "k3s-scheduler"),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "k3s-controllers",
-                                    "The API servers of a K3s cluster; a write is a ReplicaSet of no pods that its"
-                                            + " controller takes notice of, and who holds the controller-manager's"
-                                            + " lease leads.",
+                                    "The API servers of a K3s cluster; a write creates an empty ReplicaSet and waits for its controller. The leader is the holder of the controller manager's lease.",
                                     "k3s-controllers"))));
 
     private static final Field<List<LocatedValue<String>>> ALSO_OBSERVE = new Field<>(
@@ -86,22 +84,23 @@ final class DrillSyntax {
                     new Choice<>(
                             "store",
                             List.of(
-                                    new ChoiceWord.Bare<>("etcd", "The etcd of the K3s servers.", "etcd"),
-                                    new ChoiceWord.Bare<>("kubernetes", "The API of each K3s server.", "kubernetes"),
-                                    new ChoiceWord.Bare<>(
+                                    new ChoiceWord.WithoutValue<>("etcd", "The etcd of the K3s servers.", "etcd"),
+                                    new ChoiceWord.WithoutValue<>(
+                                            "kubernetes", "The API of each K3s server.", "kubernetes"),
+                                    new ChoiceWord.WithoutValue<>(
                                             "k3s-pods",
                                             "The API of each K3s server, and a web server in a pod on its node.",
                                             "k3s-pods")))),
             Optional.of(List.of()));
 
     private static final Field<Workload> WORKLOAD =
-            new Field<>("workload", "The open-loop load under which it happens.", WorkloadSyntax.SHAPE);
+            new Field<>("workload", "Open-loop load during the drill.", WorkloadSyntax.SHAPE);
 
     private static final Field<List<LocatedValue<Step>>> TIMELINE =
             new Field<>("timeline", "The steps, one after the other.", new ListShape<>("step", StepSyntax.STEP));
 
     private static final Field<List<LocatedValue<Check>>> EXPECT =
-            new Field<>("expect", "What must be true of the run.", new ListShape<>("check", ExpectSyntax.SHAPE));
+            new Field<>("expect", "Checks that the run must pass.", new ListShape<>("check", ExpectSyntax.SHAPE));
 
     private static final Field<Runbook> RUNBOOK =
             new Field<>("runbook", "What an operator does in a real incident.", RunbookSyntax.SHAPE);
@@ -171,7 +170,7 @@ final class DrillSyntax {
         if (steps.stream().noneMatch(Step.Inject.class::isInstance)) {
             values.refuse(
                     values.place(TIMELINE),
-                    "the timeline breaks nothing: add a step such as "
+                    "the timeline injects no fault: add a step such as "
                             + "\"- inject: {fault: kill, target: leader, for: 15s}\"");
             return false;
         }
@@ -192,7 +191,7 @@ final class DrillSyntax {
         if (!values.get(STORE).equals("postgres") && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
             values.refuse(
                     values.place(WORKLOAD),
-                    "%s keeps no accounts: use kind register or insert, or store postgres"
+                    "%s does not support the bank workload: use kind register or insert, or store postgres"
                             .formatted(values.get(STORE)));
             return false;
         }

@@ -44,12 +44,12 @@ final class ExpectSyntax {
 
     private static final Field<DurationLimit> GAP_AT_MOST = new Field<>(
             "at-most",
-            "How long: what the plan predicts from the timers in force, or a length of time.",
+            "Limit: a duration, or the plan's prediction.",
             new Choice<DurationLimit>(
                     "limit",
-                    List.of(new ChoiceWord.Bare<>(
+                    List.of(new ChoiceWord.WithoutValue<>(
                             "predicted",
-                            "What the plan predicts from the timers in force, a split vote included.",
+                            "The prediction from the cluster's timers, including one split vote.",
                             new DurationLimit.Predicted())),
                     Map.of(),
                     Optional.of(QuantityFormat.LENGTH.as(DurationLimit.Fixed::new))));
@@ -61,7 +61,7 @@ final class ExpectSyntax {
             new Field<>("at-most", "How long at most.", QuantityFormat.LENGTH);
 
     private static final Field<Duration> LATENCY_AT_MOST =
-            new Field<>("at-most", "How long for half of the writes.", QuantityFormat.LENGTH);
+            new Field<>("at-most", "Limit for the median.", QuantityFormat.LENGTH);
 
     private static final Field<Duration> STALE_AT_MOST =
             new Field<>("at-most", "How long at most.", QuantityFormat.LENGTH);
@@ -70,7 +70,9 @@ final class ExpectSyntax {
             "guarantee",
             List.of(
                     guarantee(Guarantee.READ_YOUR_WRITES, "A read shows the client's own earlier writes."),
-                    guarantee(Guarantee.MONOTONIC_READS, "A read shows what the client read before."),
+                    guarantee(
+                            Guarantee.MONOTONIC_READS,
+                            "A read never returns older data than the client's earlier reads."),
                     guarantee(
                             Guarantee.MONOTONIC_WRITES,
                             "A reader that sees a write of a client also sees that client's earlier writes."),
@@ -82,13 +84,13 @@ final class ExpectSyntax {
     static final Choice<Check> SHAPE = new Choice<>(
             "check",
             List.of(
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new WriteGap(new DurationLimit.Predicted()).id(),
                             "How long no write was acknowledged.",
                             new Fields<Check>(
                                     List.of(GAP_AT_MOST), values -> Optional.of(new WriteGap(values.get(GAP_AT_MOST)))),
                             check -> check),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new LostWrites(0).id(),
                             "How many acknowledged writes may be missing from the store after recovery.",
                             new IntegerShape(0, 1_000_000),
@@ -99,26 +101,25 @@ final class ExpectSyntax {
                                     + " side."),
                     bare(
                             new RestoredToSnapshot(),
-                            "After a restore, what was acknowledged after the snapshot is gone and named, and nothing"
-                                    + " else."),
+                            "A restore discards exactly the writes that were acknowledged after the snapshot."),
                     bare(new Linearizable(), "Each register behaved as if there were one copy of it."),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new Elections(0).id(),
                             "How often a new leader was elected.",
                             new Fields<Check>(
                                     List.of(ELECTIONS_AT_MOST),
                                     values -> Optional.of(new Elections(values.get(ELECTIONS_AT_MOST)))),
                             check -> check),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new WriteLatency(Duration.ZERO).id(),
-                            "How long a write took while a fault was in force: the median.",
+                            "Median write latency during a fault.",
                             new Fields<Check>(
                                     List.of(LATENCY_AT_MOST),
                                     values -> Optional.of(new WriteLatency(values.get(LATENCY_AT_MOST)))),
                             check -> check),
                     bare(new WritesStop(), "No write was acknowledged while the fault was held."),
                     bare(new LocalReadsAnswer(), "The remaining members answered local reads while writes stopped."),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new LocalReadGap(Duration.ZERO).id(),
                             "How long any member, affected or not, answered no local read.",
                             new Fields<Check>(
@@ -126,27 +127,25 @@ final class ExpectSyntax {
                                     values -> Optional.of(new LocalReadGap(values.get(SILENT_AT_MOST)))),
                             check -> check),
                     bare(new StaleLocalReads(), "The affected members answered local reads with stale data."),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             new StalenessBound(Duration.ZERO).id(),
-                            "How long before a local read its value may have been overwritten.",
+                            "Maximum staleness of local reads.",
                             new Fields<Check>(
                                     List.of(STALE_AT_MOST),
                                     values -> Optional.of(new StalenessBound(values.get(STALE_AT_MOST)))),
                             check -> check),
                     bare(
                             new SessionGuarantees(),
-                            "No client is shown less than it wrote or read before, and no server less than its writes"
-                                    + " follow."),
-                    new ChoiceWord.Valued<>(
+                            "Read-your-writes, monotonic reads, monotonic writes and writes-follow-reads hold."),
+                    new ChoiceWord.WithValue<>(
                             new BrokenGuarantees(Set.of()).id(),
-                            "Which session guarantees must be broken, and no other one: what a server that lags does"
-                                    + " to its readers.",
+                            "Session guarantees that a lagging server is expected to violate. All others must hold.",
                             new ListShape<>("guarantee", GUARANTEE),
                             named -> new BrokenGuarantees(
                                     named.stream().map(LocatedValue::value).collect(Collectors.toSet()))),
                     bare(
                             new ElementsPersist(),
-                            "Each inserted element is there, once, from when it is known (workload kind insert)."),
+                            "Each inserted element is stored exactly once from when it is known (workload kind insert)."),
                     bare(
                             new BankInvariant(),
                             "All accounts hold the same sum in every snapshot (workload kind bank).")),
@@ -167,40 +166,42 @@ final class ExpectSyntax {
         boolean reads = workload.readsPercent() + workload.swapsPercent() > 0;
         boolean registers = workload.kind() != Workload.Kind.BANK;
         return switch (check) {
-            case WriteGap gap -> unless(writes, check, "no call of the workload writes (reads: 100%)");
-            case LostWrites lost -> unless(writes, check, "no call of the workload writes (reads: 100%)");
-            case LossesSalvaged salvaged -> unless(writes, check, "no call of the workload writes (reads: 100%)");
-            case RestoredToSnapshot back -> unless(writes, check, "no call of the workload writes (reads: 100%)");
-            case WriteLatency latency -> unless(writes, check, "no call of the workload writes (reads: 100%)");
-            case WritesStop stop -> unless(writes, check, "no call of the workload writes (reads: 100%)");
+            case WriteGap gap -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
+            case LostWrites lost -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
+            case LossesSalvaged salvaged ->
+                problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
+            case RestoredToSnapshot back ->
+                problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
+            case WriteLatency latency -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
+            case WritesStop stop -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
             case Linearizable linearizable ->
-                unless(
+                problemUnless(
                         writes && reads && registers,
                         check,
                         registers
                                 ? "it needs calls that read and calls that write"
-                                : "transfers and snapshots are no part of it; bank judges them");
+                                : "transfers and snapshots are not register operations; use the check bank");
             case Elections elections -> Optional.empty();
             case LocalReadsAnswer local -> Optional.empty();
             case LocalReadGap gap -> Optional.empty();
             case StaleLocalReads stale ->
-                unless(
+                problemUnless(
                         writes && registers,
                         check,
                         registers ? "no call of the workload writes (reads: 100%)" : ACCOUNTS);
             case StalenessBound staleness ->
-                unless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
+                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
             case SessionGuarantees guarantees ->
-                unless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
+                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
             case BrokenGuarantees guarantees ->
-                unless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
+                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
             case ElementsPersist elements ->
-                unless(
+                problemUnless(
                         workload.kind() == Workload.Kind.INSERT && writes && workload.readsPercent() > 0,
                         check,
                         "it needs a workload of kind insert that reads and inserts");
             case BankInvariant bank ->
-                unless(
+                problemUnless(
                         workload.kind() == Workload.Kind.BANK && writes,
                         check,
                         "it needs a workload of kind bank that transfers");
@@ -231,17 +232,17 @@ final class ExpectSyntax {
         };
     }
 
-    private static Optional<String> unless(boolean decidable, Check check, String reason) {
+    private static Optional<String> problemUnless(boolean decidable, Check check, String reason) {
         return decidable
                 ? Optional.empty()
                 : Optional.of("%s could never be decided: %s".formatted(check.id(), reason));
     }
 
     private static ChoiceWord<Guarantee> guarantee(Guarantee guarantee, String doc) {
-        return new ChoiceWord.Bare<>(guarantee.id(), doc, guarantee);
+        return new ChoiceWord.WithoutValue<>(guarantee.id(), doc, guarantee);
     }
 
     private static ChoiceWord<Check> bare(Check check, String doc) {
-        return new ChoiceWord.Bare<>(check.id(), doc, check);
+        return new ChoiceWord.WithoutValue<>(check.id(), doc, check);
     }
 }

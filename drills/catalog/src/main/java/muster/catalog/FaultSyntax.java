@@ -35,30 +35,28 @@ import muster.engine.fault.ProcessStop;
 import muster.engine.fault.QuotaFull;
 import muster.engine.fault.RequestedSwitchover;
 
-/** The words of a fault. */
+/** The syntax of faults in a drill file. */
 final class FaultSyntax {
 
     private static final Choice<CutScope> SIDE = new Choice<>(
             "side",
             List.of(
-                    new ChoiceWord.Bare<>("peers", "The other members.", CutScope.PEERS),
-                    new ChoiceWord.Bare<>("clients", "Its clients.", CutScope.CLIENTS),
-                    new ChoiceWord.Bare<>("both", "Members and clients.", CutScope.BOTH)));
+                    new ChoiceWord.WithoutValue<>("peers", "The other members.", CutScope.PEERS),
+                    new ChoiceWord.WithoutValue<>("clients", "Its clients.", CutScope.CLIENTS),
+                    new ChoiceWord.WithoutValue<>("both", "Members and clients.", CutScope.BOTH)));
 
     private static final Field<CutScope> ISOLATE_FROM =
             new Field<>("from", "Side that the member is cut off from.", SIDE);
 
     private static final Field<PeerScope> CUT_FROM = new Field<>(
             "from",
-            "Whose link to the member is cut.",
+            "Peers to disconnect from the member.",
             new Choice<>(
                     "peer",
                     List.of(
-                            new ChoiceWord.Bare<>(
-                                    "one",
-                                    "One member that is not hit: the leader if it is among them.",
-                                    PeerScope.ONE),
-                            new ChoiceWord.Bare<>("rest", "Every member that is not hit.", PeerScope.REST))));
+                            new ChoiceWord.WithoutValue<>(
+                                    "one", "One unaffected member: the leader, if possible.", PeerScope.ONE),
+                            new ChoiceWord.WithoutValue<>("rest", "Every unaffected member.", PeerScope.REST))));
 
     private static final Field<Direction> DIRECTION = new Field<>(
             "direction",
@@ -66,9 +64,9 @@ final class FaultSyntax {
             new Choice<>(
                     "direction",
                     List.of(
-                            new ChoiceWord.Bare<>("both", "Those that come and those that go.", Direction.BOTH),
-                            new ChoiceWord.Bare<>("in", "Those that come.", Direction.IN),
-                            new ChoiceWord.Bare<>("out", "Those that go.", Direction.OUT))),
+                            new ChoiceWord.WithoutValue<>("both", "Incoming and outgoing packets.", Direction.BOTH),
+                            new ChoiceWord.WithoutValue<>("in", "Incoming packets.", Direction.IN),
+                            new ChoiceWord.WithoutValue<>("out", "Outgoing packets.", Direction.OUT))),
             Optional.of(Direction.BOTH));
 
     private static final Field<CutScope> LOSS_TO = new Field<>("to", "Side of the link that loses packets.", SIDE);
@@ -83,7 +81,7 @@ final class FaultSyntax {
 
     private static final Field<Duration> JITTER = new Field<>(
             "jitter",
-            "How much more or less than that at random, at most the latency.",
+            "Random variation of the delay; at most the latency.",
             QuantityFormat.DEADLINE,
             Optional.of(Duration.ZERO));
 
@@ -100,17 +98,20 @@ final class FaultSyntax {
             new Choice<>(
                     "level",
                     List.of(
-                            new ChoiceWord.Bare<>("off", "Nothing.", "off"),
-                            new ChoiceWord.Bare<>("local", "The primary's own disk.", "local"),
-                            new ChoiceWord.Bare<>("remote-write", "That the standby has it in memory.", "remote_write"),
-                            new ChoiceWord.Bare<>("on", "The standby's disk.", "on"),
-                            new ChoiceWord.Bare<>(
-                                    "remote-apply", "That the standby shows it to readers.", "remote_apply"))),
+                            new ChoiceWord.WithoutValue<>("off", "Nothing.", "off"),
+                            new ChoiceWord.WithoutValue<>("local", "The primary's own disk.", "local"),
+                            new ChoiceWord.WithoutValue<>(
+                                    "remote-write",
+                                    "The standby has written the WAL, but not flushed it.",
+                                    "remote_write"),
+                            new ChoiceWord.WithoutValue<>("on", "The standby's disk.", "on"),
+                            new ChoiceWord.WithoutValue<>(
+                                    "remote-apply", "The standby has replayed the WAL.", "remote_apply"))),
             Optional.of(""));
 
     private static final Field<Duration> APPLY_DELAY = new Field<>(
             "apply-delay",
-            "recovery_min_apply_delay: by how much a standby shows changes later than it could.",
+            "recovery_min_apply_delay: how long a standby delays WAL replay.",
             QuantityFormat.LENGTH,
             Optional.of(Duration.ZERO));
 
@@ -120,64 +121,62 @@ final class FaultSyntax {
     static final Choice<Fault> SHAPE = new Choice<>(
             "fault",
             List.of(
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "kill",
                             "The process is killed (SIGKILL) and stays dead until the recovery.",
                             new ProcessKill()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "stop",
-                            "The process shuts down cleanly (SIGTERM), as for a restart, and stays ended until the recovery.",
+                            "The process shuts down cleanly (SIGTERM), as for a restart, and stays down until the recovery.",
                             new ProcessStop()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "pause",
-                            "The process is suspended (SIGSTOP) until recovery: its connections stay, nothing is"
-                                    + " answered.",
+                            "The process is suspended (SIGSTOP) until recovery: its connections stay open, but it does not respond.",
                             new ProcessPause()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "reboot",
-                            "The member's node reboots cleanly, and comes back by itself. A K3s cluster only.",
+                            "The member's node reboots cleanly, and comes back by itself. K3s only.",
                             new NodeReboot()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "power-cut",
-                            "The member's node is switched off and on by hand, as the terminal asks. A K3s cluster only.",
+                            "The member's node is switched off and on by hand, as the terminal asks. K3s only.",
                             new PowerCut()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "node-loss",
-                            "The member's whole node is lost with all that runs there. PostgreSQL in pods only.",
+                            "The member's node fails, with all its pods. PostgreSQL in pods only.",
                             new NodeLoss()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "node-partition",
                             "The member's whole node is isolated, and its processes keep running. PostgreSQL in pods only.",
                             new NodePartition()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "switchover",
                             "Requests a switchover from Patroni or CloudNativePG. Only for PostgreSQL that one of them manages.",
                             new RequestedSwitchover()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "lose-data",
                             "The process dies (SIGKILL) and its data is gone; the recovery puts an empty member in its place.",
                             new DataLoss()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "lose-disk",
-                            "The process dies (SIGKILL) and its disk is out of reach; the recovery brings it back, unless the cluster was rebuilt without it. A K3s cluster only.",
+                            "The process dies (SIGKILL) and its disk becomes unavailable; the recovery restores it, unless the cluster was rebuilt without it. K3s only.",
                             new DiskLoss()),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "isolate",
-                            "A packet filter on the member's node keeps it from its peers, its clients or both.",
+                            "A packet filter on the member's node isolates it from its peers, its clients or both.",
                             new Fields<Fault>(
                                     List.of(ISOLATE_FROM, DIRECTION),
                                     values -> Optional.of(
                                             new NetworkIsolation(values.get(ISOLATE_FROM), values.get(DIRECTION)))),
                             fault -> fault),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "cut",
-                            "A packet filter on the member's node cuts its link to one peer, or to all that are not"
-                                    + " hit.",
+                            "A packet filter on the member's node cuts its link to one peer, or to all unaffected peers.",
                             new Fields<Fault>(
                                     List.of(CUT_FROM, DIRECTION),
                                     values -> Optional.of(new LinkCut(values.get(CUT_FROM), values.get(DIRECTION)))),
                             fault -> fault),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "loss",
                             "A packet filter on the member's node drops some packets at random.",
                             new Fields<Fault>(
@@ -185,27 +184,27 @@ final class FaultSyntax {
                                     values ->
                                             Optional.of(new PacketLoss(values.get(LOSS_TO), values.get(LOSS_PERCENT)))),
                             fault -> fault),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "delay",
-                            "Packets leave the member's node later.",
+                            "Delays the member's outgoing packets.",
                             new Fields<Fault>(List.of(DELAY_TO, LATENCY, JITTER), FaultSyntax::delay),
                             fault -> fault),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "settings",
-                            "A PostgreSQL server runs with other settings than its own.",
+                            "Overrides settings of a PostgreSQL server.",
                             new Fields<Fault>(List.of(STANDBYS, COMMIT, APPLY_DELAY), FaultSyntax::settings),
                             fault -> fault),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "disk-full",
-                            "The member's disk is full, and it dies of that. Its data need a file system of their own.",
+                            "Fills the member's disk until it crashes. Its data must be on a separate file system.",
                             new DiskFull()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "quota-full",
                             "etcd's space quota is full: every member refuses writes until the recovery.",
                             new QuotaFull()),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "clock-jump",
-                            "The process sees a later time than it is. The lab refuses it for etcd.",
+                            "Moves the server's clock forward. Not supported for etcd.",
                             new Fields<Fault>(
                                     List.of(JUMP_BY), values -> Optional.of(new ClockJump(values.get(JUMP_BY)))),
                             fault -> fault)),

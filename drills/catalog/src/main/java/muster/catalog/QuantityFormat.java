@@ -16,19 +16,19 @@ final class QuantityFormat {
 
     /** A duration such as {@code 250ms}, {@code 5s} or {@code 2m}. */
     static final FormattedShape<Duration> LENGTH = new FormattedShape<>(
-            "a length of time such as 250ms, 5s or 2m, at most %s".formatted(describe(DRILL_LIMIT)),
+            "a duration such as 250ms, 5s or 2m, at most %s".formatted(describe(DRILL_LIMIT)),
             TIME,
             text -> Optional.of(duration(text)).filter(length -> length.compareTo(DRILL_LIMIT) <= 0));
 
     /** The deadline of a call. */
     static final FormattedShape<Duration> DEADLINE = new FormattedShape<>(
-            "a length of time such as 250ms, at most %s".formatted(describe(Workload.DEADLINE_LIMIT)),
+            "a duration such as 250ms, at most %s".formatted(describe(Workload.DEADLINE_LIMIT)),
             TIME,
             text -> Optional.of(duration(text)).filter(length -> length.compareTo(Workload.DEADLINE_LIMIT) <= 0));
 
     /** A rate such as {@code 200/s}. */
     static final FormattedShape<Integer> RATE = new FormattedShape<>(
-            "calls a second such as 200/s, at most %d/s".formatted(Workload.RATE_LIMIT),
+            "calls per second such as 200/s, at most %d/s".formatted(Workload.RATE_LIMIT),
             Pattern.compile("^[1-9][0-9]{0,5}/s$"),
             text -> Optional.of(number(text, "/s")).filter(rate -> rate <= Workload.RATE_LIMIT));
 

@@ -25,10 +25,13 @@ final class RunbookStepSyntax {
             new Choice<>(
                     "server",
                     List.of(
-                            new ChoiceWord.Bare<>("each", "Each server.", Where.EACH),
-                            new ChoiceWord.Bare<>("member", "The server of the member in question.", Where.MEMBER),
-                            new ChoiceWord.Bare<>("primary", "The server of the PostgreSQL primary.", Where.PRIMARY),
-                            new ChoiceWord.Bare<>("standby", "The server of a PostgreSQL standby.", Where.STANDBY))),
+                            new ChoiceWord.WithoutValue<>("each", "Each server.", Where.EACH),
+                            new ChoiceWord.WithoutValue<>(
+                                    "member", "The server of the member in question.", Where.MEMBER),
+                            new ChoiceWord.WithoutValue<>(
+                                    "primary", "The server of the PostgreSQL primary.", Where.PRIMARY),
+                            new ChoiceWord.WithoutValue<>(
+                                    "standby", "The server of a PostgreSQL standby.", Where.STANDBY))),
             Optional.of(Where.ANY));
 
     private static final Field<String> RUN =
@@ -44,7 +47,7 @@ final class RunbookStepSyntax {
 
     private static final Field<String> SEE = new Field<>("see", "What the operator sees.", TEXT);
 
-    private static final Field<String> IS = new Field<>("is", "What it is.", TEXT);
+    private static final Field<String> IS = new Field<>("is", "The likely cause.", TEXT);
 
     static final Fields<RunbookDecision> DECISION = new Fields<>(
             List.of(SEE, IS, DO),

@@ -46,7 +46,7 @@ final class RunbookSyntax {
     private static final Field<List<RunbookStep>> MITIGATE =
             new Field<>("mitigate", "The steps that end the outage.", STEPS, Optional.of(List.of()));
 
-    private static final Field<List<RunbookStep>> VERIFY = new Field<>("verify", "How to know that it is over.", STEPS);
+    private static final Field<List<RunbookStep>> VERIFY = new Field<>("verify", "How to verify the recovery.", STEPS);
 
     private static final Field<String> AFTER =
             new Field<>("after", "What to do on the next day.", PROSE, Optional.of(""));

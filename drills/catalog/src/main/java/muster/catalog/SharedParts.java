@@ -42,7 +42,7 @@ final class SharedParts {
         if (content.value(section).orElseThrow() instanceof YamlNode.Mapping named) {
             for (YamlNode.Entry entry : named.entries()) {
                 shape.read(entry.value(), entry.word(), problems)
-                        .ifPresent(value -> words.add(new ChoiceWord.Bare<>(
+                        .ifPresent(value -> words.add(new ChoiceWord.WithoutValue<>(
                                 entry.word(), "A %s that several drills share.".formatted(noun), value)));
             }
         }

@@ -31,45 +31,44 @@ final class StepSyntax {
      * for a member.
      */
     private static final FormattedShape<Target> MEMBER = new FormattedShape<>(
-            "the name of a member, which holds a digit, such as m2",
+            "the name of a member, which contains a digit, such as m2",
             Pattern.compile("^[A-Za-z0-9._-]*[0-9][A-Za-z0-9._-]*$"),
             name -> Optional.of(new Target.Named(name)));
 
     private static final Choice<Target> TARGET = new Choice<>(
             "target",
             List.of(
-                    new ChoiceWord.Bare<>("leader", "The member that leads when the step begins.", new Target.Leader()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
+                            "leader", "The member that leads when the step begins.", new Target.Leader()),
+                    new ChoiceWord.WithoutValue<>(
                             "primary",
                             "The PostgreSQL server that takes writes when the step begins.",
                             new Target.Leader()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "follower", "One member that follows when the step begins.", new Target.Follower()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "standby",
                             "One PostgreSQL server that follows the primary when the step begins.",
                             new Target.Follower()),
-                    new ChoiceWord.Bare<>("every", "Every member, the one that leads first.", new Target.Every()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>("every", "Every member, the leader first.", new Target.Every()),
+                    new ChoiceWord.WithoutValue<>(
                             "quorum",
-                            "As few members as take the majority, the leader first.",
+                            "The fewest members whose failure causes quorum loss, the leader first.",
                             new Target.QuorumOfMembers()),
-                    new ChoiceWord.Bare<>(
+                    new ChoiceWord.WithoutValue<>(
                             "minority",
                             "As many members as the cluster can lose, the leader first.",
                             new Target.Minority()),
-                    new ChoiceWord.Bare<>(
-                            "spared",
-                            "One member that quorum leaves alone: the last one, the leader first.",
-                            new Target.Spared()),
-                    new ChoiceWord.Bare<>("first", "The first member, in the site's order.", new Target.Nth(1)),
-                    new ChoiceWord.Bare<>("second", "The second member.", new Target.Nth(2)),
-                    new ChoiceWord.Bare<>("third", "The third member.", new Target.Nth(3)),
-                    new ChoiceWord.Bare<>("hit", "The member that the fault around this step hit.", new Target.Hit())),
+                    new ChoiceWord.WithoutValue<>(
+                            "spared", "One member that the target quorum does not include.", new Target.Spared()),
+                    new ChoiceWord.WithoutValue<>("first", "The first member, in the site's order.", new Target.Nth(1)),
+                    new ChoiceWord.WithoutValue<>("second", "The second member.", new Target.Nth(2)),
+                    new ChoiceWord.WithoutValue<>("third", "The third member.", new Target.Nth(3)),
+                    new ChoiceWord.WithoutValue<>("hit", "The target of the enclosing inject step.", new Target.Hit())),
             Map.of(),
             Optional.of(MEMBER));
 
-    private static final Field<Fault> INJECT_FAULT = new Field<>("fault", "What is done.", FaultSyntax.SHAPE);
+    private static final Field<Fault> INJECT_FAULT = new Field<>("fault", "Fault to inject.", FaultSyntax.SHAPE);
 
     private static final Field<Target> INJECT_TARGET = new Field<>("target", "Members to break.", TARGET);
 
@@ -78,11 +77,11 @@ final class StepSyntax {
 
     private static final Field<List<LocatedValue<Step>>> INJECT_STEPS = new Field<>(
             "steps",
-            "What happens while it is held; inner faults are reverted first.",
+            "Steps to run during the fault; inner faults are reverted first.",
             new ListShape<>("step", STEP),
             Optional.of(List.of()));
 
-    private static final Field<Action> ACTION = new Field<>("do", "What is done.", ActionSyntax.SHAPE);
+    private static final Field<Action> ACTION = new Field<>("do", "Fault to inject.", ActionSyntax.SHAPE);
 
     private static final Field<Target> ACTION_TARGET =
             new Field<>("target", "Member to act on, by its role before the fault.", TARGET);
@@ -92,35 +91,35 @@ final class StepSyntax {
 
     private static final Field<Boolean> AWAIT_REDUNDANCY = new Field<>(
             "redundancy",
-            "What is waited for.",
+            "Condition to wait for.",
             new Choice<>(
                     "redundancy",
-                    List.of(new ChoiceWord.Bare<>(
-                            "full", "Every voter answers, follows one leader and lags nothing.", true))));
+                    List.of(new ChoiceWord.WithoutValue<>(
+                            "full", "Every voter answers, follows the same leader and has caught up.", true))));
 
     private static final Field<Duration> AWAIT_WITHIN =
-            new Field<>("within", "How long at most; later is a broken run.", QuantityFormat.LENGTH);
+            new Field<>("within", "Timeout; the run fails if it expires.", QuantityFormat.LENGTH);
 
     static final Choice<Step> CHOICE = new Choice<>(
             "step",
             List.of(
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "steady",
                             "Nothing is done for this long; the load continues.",
                             QuantityFormat.LENGTH,
                             Step.Steady::new),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "inject",
                             "Injects a fault, holds it, and reverts it.",
                             new Fields<>(
                                     List.of(INJECT_FAULT, INJECT_TARGET, INJECT_FOR, INJECT_STEPS), StepSyntax::inject),
                             step -> step),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "action",
-                            "Does what an operator would do; nothing undoes it.",
+                            "Performs an operator's action, which is not reverted.",
                             new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN), StepSyntax::action),
                             step -> step),
-                    new ChoiceWord.Valued<>(
+                    new ChoiceWord.WithValue<>(
                             "await",
                             "Waits for a condition.",
                             new Fields<>(List.of(AWAIT_REDUNDANCY, AWAIT_WITHIN), StepSyntax::await),

@@ -16,19 +16,19 @@ final class WorkloadSyntax {
 
     private static final Field<Workload.Kind> KIND = new Field<>(
             "kind",
-            "What is read and written; registers if left out.",
+            "Kind of data to read and write (default: registers).",
             new Choice<>(
                     "kind",
                     List.of(
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "register",
                                     "A few registers, each written again and again.",
                                     Workload.Kind.REGISTER),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "insert",
                                     "Elements of a set, each inserted once under an id of its own.",
                                     Workload.Kind.INSERT),
-                            new ChoiceWord.Bare<>(
+                            new ChoiceWord.WithoutValue<>(
                                     "bank",
                                     "Transfers between accounts of constant sum, and reads of all of them at once.",
                                     Workload.Kind.BANK))),
@@ -38,9 +38,7 @@ final class WorkloadSyntax {
             "clients", "How many clients share the load; each talks to one member.", new IntegerShape(1, 64));
 
     private static final Field<Integer> RATE = new Field<>(
-            "rate",
-            "Calls a second over all clients, sent whether or not earlier ones came back.",
-            QuantityFormat.RATE);
+            "rate", "Total calls per second. Calls do not wait for earlier responses.", QuantityFormat.RATE);
 
     private static final Field<Integer> KEYS = new Field<>(
             "keys",
@@ -49,18 +47,17 @@ final class WorkloadSyntax {
             new IntegerShape(1, 1_024));
 
     private static final Field<Integer> READS =
-            new Field<>("reads", "The part of the calls that read through the store's order.", QuantityFormat.PERCENT);
+            new Field<>("reads", "Percentage of linearizable reads.", QuantityFormat.PERCENT);
 
     private static final Field<Integer> LOCAL_READS = new Field<>(
             "local-reads",
-            "The part of the calls that read what the client's own member has, perhaps stale; 0% if left out.",
+            "Percentage of local reads, which may be stale (default: 0%).",
             QuantityFormat.PERCENT,
             Optional.of(0));
 
     private static final Field<Integer> SWAPS = new Field<>(
             "swaps",
-            "The part of the calls that compare and set registers; 0% if left out. What neither reads nor swaps,"
-                    + " writes.",
+            "Percentage of compare-and-set calls (default: 0%). All remaining calls are writes.",
             QuantityFormat.PERCENT,
             Optional.of(0));
 

@@ -69,9 +69,8 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "{clients: 3",
                         "{kind: bank, clients: 3",
-                        "5:11: etcd keeps no accounts: use kind register or insert, or store postgres",
-                        "13:5: linearizable could never be decided: transfers and snapshots are no part of it; bank"
-                                + " judges them"),
+                        "5:11: etcd does not support the bank workload: use kind register or insert, or store postgres",
+                        "13:5: linearizable could never be decided: transfers and snapshots are not register operations; use the check bank"),
                 reader(
                         "store: etcd",
                         "store: k3s-scheduler",
@@ -126,7 +125,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "- steady: 1s",
                         "- steady",
-                        "7:5: steady needs a value: a length of time such as 250ms, 5s or 2m, at" + " most 30m"),
+                        "7:5: steady needs a value: a duration such as 250ms, 5s or 2m, at" + " most 30m"),
                 both(
                         "- linearizable",
                         "- linearisable",
@@ -171,8 +170,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "target: leader",
                         "target: everyone",
                         "8:35: target must be one of leader, primary, follower, standby, every, quorum, minority, spared, first, second,"
-                                + " third, hit, or the"
-                                + " name of a member, which holds a digit, such as m2; found the text \"everyone\""),
+                                + " third, hit, or the name of a member, which contains a digit, such as m2; found the text \"everyone\""),
                 both("store: etcd", "store: etdc", "4:8: unknown store \"etdc\"; did you mean \"etcd\"?"),
                 both(
                         "redundancy: full",
@@ -202,12 +200,12 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "rate: 100/s",
                         "rate: 100",
-                        "5:30: rate must be calls a second such as 200/s, at most 2000/s; found"
+                        "5:30: rate must be calls per second such as 200/s, at most 2000/s; found"
                                 + " the number \"100\""),
                 reader(
                         "rate: 100/s",
                         "rate: 2001/s",
-                        "5:30: rate must be calls a second such as 200/s, at most 2000/s;"
+                        "5:30: rate must be calls per second such as 200/s, at most 2000/s;"
                                 + " found the text \"2001/s\""),
                 both(
                         "reads: 50%",
@@ -219,22 +217,21 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "deadline: 1s",
                         "deadline: 2s",
-                        "5:68: deadline must be a length of time such as 250ms, at most 1s;"
-                                + " found the text \"2s\""),
+                        "5:68: deadline must be a duration such as 250ms, at most 1s;" + " found the text \"2s\""),
                 both(
                         "for: 5s",
                         "for: 0s",
-                        "8:48: for must be a length of time such as 250ms, 5s or 2m, at most 30m; found"
+                        "8:48: for must be a duration such as 250ms, 5s or 2m, at most 30m; found"
                                 + " the text \"0s\""),
                 both(
                         "for: 5s",
                         "for: 5 s",
-                        "8:48: for must be a length of time such as 250ms, 5s or 2m, at most 30m;"
+                        "8:48: for must be a duration such as 250ms, 5s or 2m, at most 30m;"
                                 + " found the text \"5 s\""),
                 reader(
                         "for: 5s",
                         "for: 31m",
-                        "8:48: for must be a length of time such as 250ms, 5s or 2m, at most 30m;"
+                        "8:48: for must be a duration such as 250ms, 5s or 2m, at most 30m;"
                                 + " found the text \"31m\""),
                 both(
                         "title: The leader dies",
@@ -268,8 +265,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "teaches: [quorum]",
                         "teaches: [The Quorum]",
-                        "3:11: a tag must be small letters, digits and"
-                                + " hyphens such as leader-election; found the text \"The Quorum\""),
+                        "3:11: a tag must be lowercase letters, digits and hyphens such as leader-election; found the text \"The Quorum\""),
                 both(
                         "elections: {at-most: 2}",
                         "elections: 2",
@@ -282,8 +278,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "- inject: {fault: kill, target: leader, for: 5s}",
                         "- steady: 2s",
-                        "7:3: the timeline breaks"
-                                + " nothing: add a step such as \"- inject: {fault: kill, target: leader, for: 15s}\""),
+                        "7:3: the timeline injects no fault: add a step such as \"- inject: {fault: kill, target: leader, for: 15s}\""),
                 reader(
                         "- steady: 1s",
                         "- steady: 30m",

@@ -118,7 +118,7 @@ final class ConnectionErrors {
                         .formatted(
                                 certificate.getSubjectX500Principal(),
                                 certificate.getNotAfter().toInstant())
-                : "its certificate %s is valid from %s on; set the clocks"
+                : "its certificate %s is not valid before %s; set the clocks"
                         .formatted(
                                 certificate.getSubjectX500Principal(),
                                 certificate.getNotBefore().toInstant());

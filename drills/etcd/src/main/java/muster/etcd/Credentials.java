@@ -102,14 +102,14 @@ record Credentials(
             throw new UserException(
                     ErrorMessage.of(
                             "key-does-not-match",
-                            "%s is no key of %s: one is %s, the other %s",
+                            "%s is not a key for %s: one is %s, the other %s",
                             file,
                             certificate,
                             key.getAlgorithm(),
                             algorithm),
                     "give the key that belongs to the certificate");
         }
-        if (!belongs(chain.getFirst().getPublicKey(), key)) {
+        if (!isKeyPair(chain.getFirst().getPublicKey(), key)) {
             throw new UserException(
                     ErrorMessage.of("key-does-not-match", "%s is not the key of %s", file, certificate),
                     "give the key that belongs to the certificate");
@@ -117,7 +117,7 @@ record Credentials(
     }
 
     /** Checks that the public key verifies a signature of the private key. */
-    private static boolean belongs(PublicKey open, PrivateKey key) {
+    private static boolean isKeyPair(PublicKey open, PrivateKey key) {
         try {
             Signature signature = Signature.getInstance(
                     switch (key.getAlgorithm()) {
@@ -219,7 +219,7 @@ record Credentials(
                 throw new UserException(
                         ErrorMessage.of(
                                 "certificate-not-yet-valid",
-                                "%s is valid from %s on (%s)",
+                                "%s is not valid before %s (%s)",
                                 file,
                                 from,
                                 certificate.getSubjectX500Principal()),

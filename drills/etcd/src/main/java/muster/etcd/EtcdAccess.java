@@ -27,7 +27,7 @@ public record EtcdAccess(
             throw new IllegalArgumentException("a certificate and its key come together");
         }
         if (authority == null && certificate != null) {
-            throw new IllegalArgumentException("a client certificate is of no use without an authority");
+            throw new IllegalArgumentException("a client certificate needs a CA certificate");
         }
     }
 

@@ -72,7 +72,8 @@ final class EtcdClient implements Client {
         ByteSequence register = keys.register(call.key());
         return switch (call.kind()) {
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
-                CompletableFuture.completedFuture(new Outcome.Refused("not sent: etcd keeps no accounts"));
+                CompletableFuture.completedFuture(
+                        new Outcome.Refused("not sent: etcd does not support the bank workload"));
             case INSERT ->
                 kv.txn()
                         .If(comparison(register, null))

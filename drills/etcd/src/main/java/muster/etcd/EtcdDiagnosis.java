@@ -119,7 +119,7 @@ final class EtcdDiagnosis {
         }
     }
 
-    private void stray(Membership.Stray stray) {
+    private void stray(Membership.UnassignedAnswer stray) {
         MemberAnswer answer = stray.answer();
         String name = answer.asked().name();
         switch (stray.reason()) {
@@ -266,7 +266,7 @@ final class EtcdDiagnosis {
                 .forEach(serving::add);
         membership.strays().stream()
                 .filter(stray -> stray.reason() == Membership.Reason.NOT_LISTED)
-                .map(Membership.Stray::answer)
+                .map(Membership.UnassignedAnswer::answer)
                 .filter(MemberAnswer::serves)
                 .forEach(serving::add);
         for (MemberAnswer one : serving) {

@@ -52,7 +52,7 @@ public final class EtcdInspector {
         MemberNames names = new MemberNames();
         for (MemberView member : membership.members()) {
             if (!member.entry().id().isEmpty()) {
-                names.learn(Long.parseUnsignedLong(member.entry().id(), 16), member.name());
+                names.register(Long.parseUnsignedLong(member.entry().id(), 16), member.name());
             }
         }
         RaftView raft = RaftView.of(membership.members());
@@ -158,7 +158,7 @@ public final class EtcdInspector {
                 lastResponse == null ? null : now - lastResponse);
     }
 
-    private static ClusterStatus.Row row(Membership.Stray stray) {
+    private static ClusterStatus.Row row(Membership.UnassignedAnswer stray) {
         MemberAnswer answer = stray.answer();
         String role = EtcdStatusText.role(stray.reason());
         return new ClusterStatus.Row(

@@ -44,7 +44,7 @@ record EtcdMemberStatus(
         if (kine()) {
             return KINE;
         }
-        names.learn(id, member.name());
+        names.register(id, member.name());
         return new StatusSample.RaftSample(
                 Long.toHexString(id),
                 role(),

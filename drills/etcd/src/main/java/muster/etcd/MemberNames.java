@@ -9,7 +9,7 @@ final class MemberNames {
     private final Map<Long, String> names = new ConcurrentHashMap<>();
 
     /** Stores the name for a member id. */
-    void learn(long id, String name) {
+    void register(long id, String name) {
         if (id != 0) {
             names.put(id, name);
         }

@@ -105,15 +105,15 @@ final class MemberSurvey {
         long took = System.nanoTime() - before;
         return switch (reply) {
             case StatusReply.Failed failed
-            when MemberAnswer.denies(failed.why()) -> further(member, failed, took, deadline);
+            when MemberAnswer.denies(failed.why()) -> queryDetails(member, failed, took, deadline);
             case StatusReply.Failed failed -> MemberAnswer.failed(member, failed.why(), took);
             case StatusReply.Reported(EtcdMemberStatus reported)
             when reported.kine() -> MemberAnswer.failed(member, EtcdMemberStatus.KINE, took);
-            case StatusReply.Reported reported -> further(member, reported, took, deadline);
+            case StatusReply.Reported reported -> queryDetails(member, reported, took, deadline);
         };
     }
 
-    private MemberAnswer further(Member member, StatusReply reply, long took, Duration deadline)
+    private MemberAnswer queryDetails(Member member, StatusReply reply, long took, Duration deadline)
             throws InterruptedException {
         // The list is read after the linearizable read, so that it has every member of which the cluster knew then.
         Outcome read = query.read(member, false, deadline);

@@ -21,7 +21,7 @@ import muster.engine.history.Member;
  * @param members the members: those that were asked first
  * @param strays the answers that belong to no member
  */
-record Membership(boolean listed, List<MemberView> members, List<Stray> strays) {
+record Membership(boolean listed, List<MemberView> members, List<UnassignedAnswer> strays) {
 
     /** Why an answer belongs to no member. */
     enum Reason {
@@ -36,7 +36,7 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
     }
 
     /** An answer that belongs to no member. */
-    record Stray(MemberAnswer answer, Reason reason) {}
+    record UnassignedAnswer(MemberAnswer answer, Reason reason) {}
 
     /** Assigns the answers to the members of the cluster to which most of the addresses belong. */
     static Membership of(List<MemberAnswer> answers) {
@@ -103,14 +103,14 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
 
     private static Membership unlisted(List<MemberAnswer> answers, List<MemberAnswer> own) {
         List<MemberView> members = new ArrayList<>();
-        List<Stray> strays = new ArrayList<>();
+        List<UnassignedAnswer> strays = new ArrayList<>();
         Set<Long> seen = new HashSet<>();
         for (MemberAnswer answer : answers) {
             EtcdMemberStatus status = answer.status();
             if (status != null && !own.contains(answer)) {
-                strays.add(new Stray(answer, Reason.OTHER_CLUSTER));
+                strays.add(new UnassignedAnswer(answer, Reason.OTHER_CLUSTER));
             } else if (status != null && !seen.add(status.id())) {
-                strays.add(new Stray(answer, Reason.SAME_MEMBER));
+                strays.add(new UnassignedAnswer(answer, Reason.SAME_MEMBER));
             } else {
                 ListedEtcdMember entry = new ListedEtcdMember(
                         status == null ? "" : Long.toHexString(status.id()),
@@ -171,7 +171,7 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
 
         Membership of(List<MemberAnswer> answers) {
             Map<ListedEtcdMember, MemberAnswer> taken = new LinkedHashMap<>();
-            List<Stray> strays = new ArrayList<>();
+            List<UnassignedAnswer> strays = new ArrayList<>();
             for (MemberAnswer answer : answers) {
                 if (own.contains(answer)) {
                     takeOwn(answer, taken, strays);
@@ -197,21 +197,24 @@ record Membership(boolean listed, List<MemberView> members, List<Stray> strays) 
             return new Membership(true, members, strays);
         }
 
-        private void takeOwn(MemberAnswer answer, Map<ListedEtcdMember, MemberAnswer> taken, List<Stray> strays) {
+        private void takeOwn(
+                MemberAnswer answer, Map<ListedEtcdMember, MemberAnswer> taken, List<UnassignedAnswer> strays) {
             String id = answer.id();
             Optional<ListedEtcdMember> entry =
                     listed.stream().filter(each -> each.id().equals(id)).findFirst();
             if (entry.isEmpty()) {
-                strays.add(new Stray(answer, Reason.NOT_LISTED));
+                strays.add(new UnassignedAnswer(answer, Reason.NOT_LISTED));
             } else if (taken.putIfAbsent(entry.get(), answer) != null) {
-                strays.add(new Stray(answer, Reason.SAME_MEMBER));
+                strays.add(new UnassignedAnswer(answer, Reason.SAME_MEMBER));
             }
         }
 
-        private void takeOther(MemberAnswer answer, Map<ListedEtcdMember, MemberAnswer> taken, List<Stray> strays) {
+        private void takeOther(
+                MemberAnswer answer, Map<ListedEtcdMember, MemberAnswer> taken, List<UnassignedAnswer> strays) {
             Optional<ListedEtcdMember> entry = find(answer.asked(), listed);
             if (entry.isEmpty() || taken.putIfAbsent(entry.get(), answer) != null) {
-                strays.add(new Stray(answer, answer.identified() ? Reason.OTHER_CLUSTER : Reason.UNKNOWN_ADDRESS));
+                strays.add(new UnassignedAnswer(
+                        answer, answer.identified() ? Reason.OTHER_CLUSTER : Reason.UNKNOWN_ADDRESS));
             }
         }
 

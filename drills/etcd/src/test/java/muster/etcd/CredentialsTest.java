@@ -88,7 +88,7 @@ final class CredentialsTest {
 
     @Test
     void keyOfAnotherAlgorithm_isRefused() {
-        assertRefused(key("pkcs1.key"), "pkcs1.key", "is no key of");
+        assertRefused(key("pkcs1.key"), "pkcs1.key", "is not a key for");
     }
 
     @Test

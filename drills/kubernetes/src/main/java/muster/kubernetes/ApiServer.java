@@ -262,7 +262,7 @@ public final class ApiServer implements AutoCloseable {
         return new UserException(
                 ErrorMessage.of(
                         "api-server-rejects-credentials", "the API server %s rejects these credentials", server),
-                "take a fresh kubeconfig from a server, or log in again");
+                "copy a new kubeconfig from a server, or log in again");
     }
 
     private ClusterException unreachable(Throwable error) {

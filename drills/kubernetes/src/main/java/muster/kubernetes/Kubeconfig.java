@@ -56,9 +56,9 @@ public final class Kubeconfig {
                 config.getContexts().stream().map(NamedContext::getName).toList();
         NamedContext current = config.getCurrentContext();
         if (current == null || (context != null && !context.equals(current.getName()))) {
-            String wanted = context == null ? "a current context" : "a context called " + context;
+            String wanted = context == null ? "current context" : "context called " + context;
             throw UserException.usage(
-                    ErrorMessage.of("kubeconfig-incomplete", "%s has not %s", file, wanted),
+                    ErrorMessage.of("kubeconfig-incomplete", "%s has no %s", file, wanted),
                     contexts.isEmpty()
                             ? Suggestion.of("kubectl config view --kubeconfig %s", file)
                             : Suggestion.of("give --context one of: %s", Suggestion.list(contexts)));
@@ -138,7 +138,7 @@ public final class Kubeconfig {
         if (!Files.isRegularFile(file)) {
             throw new UserException(
                     Files.exists(file)
-                            ? ErrorMessage.of("no-such-file", "%s is no file", file)
+                            ? ErrorMessage.of("no-such-file", "%s is not a file", file)
                             : ErrorMessage.of("no-such-file", "%s does not exist", file),
                     remedy);
         }
@@ -158,7 +158,7 @@ public final class Kubeconfig {
                             .map(step -> step.getFieldName() == null ? (Object) step.getIndex() : step.getFieldName())
                             .toList()
                     : List.of();
-            throw places.refusal(path, "has something else here than a kubeconfig has");
+            throw places.refusal(path, "has an unexpected value here");
         }
     }
 

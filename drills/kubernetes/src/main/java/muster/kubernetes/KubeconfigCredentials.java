@@ -40,7 +40,7 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
         if (!Stream.of(config.getOauthToken(), config.getAutoOAuthToken())
                 .allMatch(token -> token == null || token.matches(TOKEN))) {
             throw places.refusal(
-                    user("token"), "has a token here that holds blanks, line ends or letters beyond ASCII");
+                    user("token"), "has a token here that contains spaces, line breaks or non-ASCII characters");
         }
         checkExpiry();
         try {

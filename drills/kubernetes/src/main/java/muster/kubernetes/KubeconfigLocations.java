@@ -82,7 +82,7 @@ final class KubeconfigLocations {
     private static UserException refusal(Path file, int line, String problem) {
         return new UserException(
                 ErrorMessage.of("kubeconfig-invalid", "%s:%d: the kubeconfig %s", file, line, problem),
-                "take a fresh kubeconfig from a server (on K3s: /etc/rancher/k3s/k3s.yaml), or correct that line");
+                "copy a new kubeconfig from a server (on K3s: /etc/rancher/k3s/k3s.yaml), or correct that line");
     }
 
     private static Optional<Node> below(Node node, Object step) {

@@ -46,7 +46,7 @@ public record ObjectField(
 
     /** Returns the value as a UID, which distinguishes an object from an earlier one with the same name. */
     public String uid() {
-        return matching(UID, "identity of an object");
+        return matching(UID, "UID");
     }
 
     /** Returns the value as a numeric IP address. */
@@ -84,7 +84,7 @@ public record ObjectField(
                 value == null
                         ? ErrorMessage.of("object-field-invalid", "%s: %s is not set", object, field)
                         : ErrorMessage.of(
-                                "object-field-invalid", "%s: %s is no %s: \"%s\"", object, field, what, value),
+                                "object-field-invalid", "%s: %s is not a valid %s: \"%s\"", object, field, what, value),
                 "find out who wrote that field, and correct it with kubectl");
     }
 }

@@ -60,7 +60,7 @@ final class KubeconfigTest {
 
     @Test
     void missingContext_isRefusedWithExistingNames() throws IOException {
-        refused(write(TWO.formatted("")), "porduction", "has not a context called porduction", "prod, staging");
+        refused(write(TWO.formatted("")), "porduction", "has no context called porduction", "prod, staging");
     }
 
     @Test
@@ -69,9 +69,9 @@ final class KubeconfigTest {
         refused(
                 write("just a text"),
                 null,
-                "kube config:1: the kubeconfig has something else here",
+                "kube config:1: the kubeconfig has an unexpected value here",
                 "fresh kubeconfig");
-        refused(write("{}"), "x", "has not a context called x", "kubectl config view");
+        refused(write("{}"), "x", "has no context called x", "kubectl config view");
     }
 
     static Stream<Arguments> damaged() {
@@ -85,7 +85,7 @@ final class KubeconfigTest {
                 Arguments.of("text for fields", 8, "\n      exec: secret"),
                 Arguments.of("a line end in a token", 8, "\n      token: \"secret\\nsecret\""),
                 Arguments.of("a blank in a token", 8, "\n      token: secret secret"),
-                Arguments.of("letters beyond ASCII", 8, "\n      token: secrét"),
+                Arguments.of("non-ASCII characters", 8, "\n      token: secrét"),
                 Arguments.of(
                         "a key that is none",
                         9,

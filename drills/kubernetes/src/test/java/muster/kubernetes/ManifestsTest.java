@@ -107,8 +107,9 @@ final class ManifestsTest {
     @Order(4)
     void postgresServers_arePrimaryAndStreamingStandby() throws InterruptedException {
         for (String server : List.of("postgres-0", "postgres-1")) {
-            assertThat(manifests.outputOf("k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh is-healthy %1$s"
-                            .formatted(server)))
+            assertThat(manifests.outputOf(
+                            "k3s kubectl exec -n muster-postgres %1$s -- sh /muster/server.sh is-healthy %1$s"
+                                    .formatted(server)))
                     .containsPattern("the only primary|a standby that streams");
         }
     }

@@ -24,7 +24,7 @@ public record InitProcess(long pid, long startTicks, String bootId) {
     static InitProcess of(long pid) {
         long start = ProcessTable.startTicks(pid)
                 .orElseThrow(() -> new ClusterException(
-                        ErrorMessage.of("lab-not-started", "the lab's first process ended at once")));
+                        ErrorMessage.of("lab-not-started", "the lab's init process ended at once")));
         return new InitProcess(pid, start, ProcessTable.bootId());
     }
 
@@ -51,7 +51,7 @@ public record InitProcess(long pid, long startTicks, String bootId) {
         while (alive()) {
             if (System.nanoTime() > giveUp) {
                 throw new ClusterException(
-                        ErrorMessage.of("lab-not-ended", "the lab's first process %d does not end", pid));
+                        ErrorMessage.of("lab-not-ended", "the lab's init process %d does not end", pid));
             }
             Thread.sleep(Duration.ofMillis(5));
         }

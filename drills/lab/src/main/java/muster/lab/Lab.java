@@ -71,7 +71,7 @@ public final class Lab {
                                 spec.describe()),
                         Suggestion.of("muster lab down && %s", spec.command()));
             }
-            return new Started(lab.facts.ephemeral() && !ephemeral ? lab.stay() : lab, true);
+            return new Started(lab.facts.ephemeral() && !ephemeral ? lab.makePersistent() : lab, true);
         }
     }
 
@@ -328,8 +328,8 @@ public final class Lab {
         return words;
     }
 
-    private Lab stay() {
-        LabFacts staying = facts.staying();
+    private Lab makePersistent() {
+        LabFacts staying = facts.asPersistent();
         folder.write(folder.facts(), Codec.writeIndented(staying));
         return new Lab(folder, staying);
     }

@@ -7,14 +7,14 @@ import muster.engine.command.ErrorMessage;
 import muster.engine.history.ClusterException;
 
 /**
- * A lab that is starting: the process {@code unshare}, and its child, which is the lab's first process. The first
+ * A lab that is starting: the process {@code unshare}, and its child, which is the lab's init process. The first
  * process reads from a pipe to this process, and ends with it until {@link #letStay} is called.
  *
  * @param process the process {@code unshare}
  */
 public record LabBootstrap(Process process) {
 
-    private static final String GONE = "the lab's first process ended while the lab came up";
+    private static final String GONE = "the lab's init process ended while the lab came up";
 
     /** Returns the id of the first process; empty if it has not started yet or has ended. */
     Optional<Long> pid() {

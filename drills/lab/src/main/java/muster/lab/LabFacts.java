@@ -65,7 +65,7 @@ public record LabFacts(
         }
     }
 
-    LabFacts staying() {
+    LabFacts asPersistent() {
         return new LabFacts(
                 first, spec, members, clientPid, dataOn, userNamespace, false, etcdVersion, postgresVersion, since);
     }

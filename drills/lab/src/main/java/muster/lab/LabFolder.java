@@ -259,7 +259,7 @@ public record LabFolder(Path path) {
         } catch (IOException | UncheckedIOException e) {
             throw new UserException(
                     ErrorMessage.of("lab-not-deleted", "the lab's folder %s cannot be deleted: %s", path, e),
-                    "delete it as the user who brought the lab up",
+                    "delete it as the user who started the lab",
                     e);
         }
     }
@@ -279,7 +279,7 @@ public record LabFolder(Path path) {
     public UserException unwritable(IOException cause) {
         return new UserException(
                 ErrorMessage.of("lab-not-written", "the lab's folder %s cannot be written: %s", path, cause),
-                "make it writable, or name another folder in MUSTER_STATE_HOME",
+                "make it writable, or set MUSTER_STATE_HOME to another folder",
                 cause);
     }
 

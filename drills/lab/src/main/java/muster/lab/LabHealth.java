@@ -22,7 +22,7 @@ final class LabHealth {
      */
     boolean healthy(LabFacts.LabMember member) throws InterruptedException {
         folder.requireCurrentScripts(member.postgres());
-ShellCommand command = member.postgres()
+        ShellCommand command = member.postgres()
                 ? ShellCommand.of("sh", folder.serverScript().toString(), "is-healthy", member.name())
                 : ShellCommand.of("sh", folder.memberScript().toString(), "healthy", member.name());
         return new LabShell(first, member.node(), member.holderPid())

@@ -82,7 +82,7 @@ final class LabServerFaults {
                 command("is-clock-reset", member));
     }
 
-    /** What an act means on a server. */
+    /** Returns the command for an action on a server. */
     ShellCommand script(ResolvedAction action) {
         return switch (action) {
             case ResolvedAction.Promote promote -> command("promote", promote.member());
@@ -95,7 +95,7 @@ final class LabServerFaults {
                                 "postgres-has-no-members",
                                 "%s: only members of etcd can be replaced",
                                 replace.member().name()),
-                        "say rebuild in the drill");
+                        "use the action rebuild in the drill");
             case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw LabSite.noDisk(action.member());
         };

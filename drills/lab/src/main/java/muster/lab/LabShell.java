@@ -63,7 +63,7 @@ final class LabShell implements Shell {
     private void requireFirst() {
         if (!first.alive()) {
             throw new ClusterException(ErrorMessage.of(
-                    "lab-gone", "%s cannot be reached: the lab's first process %d is gone", node, first.pid()));
+                    "lab-gone", "%s cannot be reached: the lab's init process %d is gone", node, first.pid()));
         }
     }
 }

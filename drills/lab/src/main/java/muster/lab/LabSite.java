@@ -29,7 +29,7 @@ public final class LabSite implements Site {
     /** The store whose servers are {@code p1}, {@code p2}, …. */
     public static final String POSTGRES = "postgres";
 
-    /** The stores that a lab can have, by their words in a drill. */
+    /** The stores that a lab can have, by their names in a drill file. */
     public static final Set<String> STORES = Set.of(ETCD, POSTGRES);
 
     private static final Duration RETURNS_WITHIN = Duration.ofSeconds(10);

@@ -159,7 +159,7 @@ final class LabStarter {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's first process cannot be read"), e);
+            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's init process cannot be read"), e);
         } finally {
             watchdog.interrupt();
         }

@@ -15,18 +15,18 @@ import muster.engine.history.UserException;
 /** The external programs that the lab requires. */
 enum Program {
     ETCD("etcd", "etcd-server", "the members"),
-    SOCAT("socat", "socat", "the way in for host tools, and proof that a member takes or refuses connections"),
+    SOCAT("socat", "socat", "relays for host tools, and connection checks"),
     IP("ip", "iproute2", "the network between the members"),
     NFT("nft", "nftables", "partitions"),
     PERL("perl", "perl-base", "slow links, where the kernel has no netem"),
     UNSHARE("unshare", "util-linux", "namespaces"),
     NSENTER("nsenter", "util-linux", "running a command on a member's node"),
     SETSID("setsid", "util-linux", "sessions of their own for the lab's processes"),
-    FLOCK("flock", "util-linux", "starting a member once at a time"),
+    FLOCK("flock", "util-linux", "locks for starting a member"),
     NSPAWN("systemd-nspawn", "systemd-container", "a machine container for each server of K3s"),
     DEBOOTSTRAP("debootstrap", "debootstrap", "the root file system of the servers of K3s"),
     MAKE_FILE_SYSTEM("mkfs.ext4", "e2fsprogs", "a disk for the etcd of each server of K3s"),
-    SSH("ssh", "openssh-client", "the way into the servers of K3s"),
+    SSH("ssh", "openssh-client", "access to the K3s servers"),
     SSH_KEYGEN("ssh-keygen", "openssh-client", "the keys of the servers of K3s");
 
     /** The programs for a lab with etcd and PostgreSQL servers. */

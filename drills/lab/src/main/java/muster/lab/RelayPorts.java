@@ -25,7 +25,7 @@ final class RelayPorts {
     static Map<String, Integer> pick(List<String> servers) {
         List<Integer> ports;
         try {
-            ports = bind(servers.stream().map(RelayPorts::usual).toList());
+            ports = bind(servers.stream().map(RelayPorts::defaultPort).toList());
         } catch (IOException e) {
             ports = any(servers.size());
         }
@@ -36,7 +36,7 @@ final class RelayPorts {
         return picked;
     }
 
-    private static int usual(String server) {
+    private static int defaultPort(String server) {
         return BEFORE_FIRST + Integer.parseInt(server.substring(1));
     }
 

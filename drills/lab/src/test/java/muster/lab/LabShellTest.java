@@ -47,6 +47,6 @@ final class LabShellTest extends ShellContract {
         InitProcess gone = new InitProcess(ProcessHandle.current().pid(), 1, ProcessTable.bootId());
         assertThatThrownBy(() -> new LabShell(gone, "n1", 1).run(ShellCommand.script("true"), Duration.ofSeconds(5)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("n1 cannot be reached: the lab's first process");
+                .hasMessageContaining("n1 cannot be reached: the lab's init process");
     }
 }

@@ -61,7 +61,8 @@ final class MemberReplaceTest {
         assertThat(output.lines())
                 .satisfiesExactly(
                         removed -> assertThat(removed)
-                                .startsWith("m2: %s was removed from the cluster; 2 of 2 voters, quorum 2".formatted(before)),
+                                .startsWith("m2: %s was removed from the cluster; 2 of 2 voters, quorum 2"
+                                        .formatted(before)),
                         added -> assertThat(added).contains("is a learner, without a vote; 2 of 2 voters, quorum 2"),
                         begun -> assertThat(begun).contains("fetching the cluster's data"),
                         promoted -> assertThat(promoted).contains("is a voter; 3 of 3 voters, quorum 2, tolerates 1"));

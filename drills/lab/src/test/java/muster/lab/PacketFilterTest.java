@@ -181,8 +181,7 @@ final class PacketFilterTest {
         String before = run(one, "tc qdisc show; nft list ruleset").out();
         FaultScripts delay = site.scripts(slow(Duration.ofMillis(50)));
 
-        assertThat(runWithNetem(delay.inject()).err())
-                .startsWith("m1: eth0 already has a custom qdisc: qdisc pfifo");
+        assertThat(runWithNetem(delay.inject()).err()).startsWith("m1: eth0 already has a custom qdisc: qdisc pfifo");
         assertThat(runWithNetem(delay.recover()).ok()).isTrue();
 
         assertThat(run(one, "tc qdisc show; nft list ruleset").out()).isEqualTo(before);

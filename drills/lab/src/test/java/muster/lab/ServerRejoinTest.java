@@ -286,7 +286,7 @@ final class ServerRejoinTest {
             assertThat(heal.ok()).isFalse();
             assertThat(heal.err())
                     .contains(standby + " is a primary of timeline")
-                    .contains("a person must say");
+                    .contains("choose the winner");
             assertThat(servers.verb(primary, "is-healthy").out()).contains("is a primary, and so is " + standby);
         } finally {
             servers.does(standby, "rebuild");
@@ -342,5 +342,12 @@ final class ServerRejoinTest {
                         ShellCommand.quote(servers.lab().folder().path().toString()))));
         assertThat(result.ok()).as(result.toString()).isTrue();
         return result.out();
+    }
+
+    @Test
+    void formerVerbs_workLikeTheirNewNames() throws InterruptedException {
+        assertThat(servers.does(primary, "well")).isEqualTo(servers.does(primary, "is-healthy"));
+        assertThat(servers.does(primary, "plain")).isEqualTo(servers.does(primary, "is-unconfigured"));
+        assertThat(servers.does(primary, "remains-end")).isEqualTo(servers.does(primary, "stop-serving-copy"));
     }
 }

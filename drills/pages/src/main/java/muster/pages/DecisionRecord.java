@@ -9,8 +9,8 @@ import java.util.Map;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Drill;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Accounts;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
+import muster.engine.report.Findings.WriteCounts;
 import muster.engine.report.Report;
 import muster.pages.decision.RunOptions;
 import muster.pages.markup.Template;
@@ -50,7 +50,7 @@ final class DecisionRecord {
                 DAY.format(findings.facts().started()),
                 RunOptions.of(report.drill().decision(), findings),
                 outcome(findings),
-                because(findings),
+                reasons(findings),
                 consequences(findings, runbookFacts));
         return TEMPLATE.fill(page, Map.of());
     }
@@ -66,9 +66,9 @@ final class DecisionRecord {
                 : "Not decided. This run is undecided and supports no decision: repeat it.";
     }
 
-    private static List<String> because(Findings findings) {
+    private static List<String> reasons(Findings findings) {
         List<String> lines = new ArrayList<>();
-        for (Judged judged : findings.verdicts()) {
+        for (CheckResult judged : findings.verdicts()) {
             lines.add("%s %s: %s, allowed %s. %s"
                     .formatted(
                             judged.check(),
@@ -83,7 +83,7 @@ final class DecisionRecord {
 
     private static List<String> consequences(Findings findings, RunbookFacts runbookFacts) {
         List<String> lines = new ArrayList<>();
-        Accounts accounts = findings.accounts();
+        WriteCounts accounts = findings.accounts();
         if (accounts.readBack() && accounts.lost() == 0 && accounts.found() > 0) {
             lines.add("Good, because each of %s was there after recovery."
                     .formatted(Quantities.count(accounts.found(), "acknowledged write")));
@@ -99,7 +99,7 @@ final class DecisionRecord {
                 .formatted(runbookFacts.gap("writes")));
         if (accounts.unknown() > 0) {
             lines.add(
-                    "Bad, because %s ended without an answer: clients must be able to repeat a write, or to look whether it was applied."
+                    "Bad, because %s ended without an answer: clients must be able to repeat a write, or to check whether it was applied."
                             .formatted(Quantities.count(accounts.unknown(), "write")));
         }
         return lines;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
 import muster.engine.report.Report;
 import muster.pages.markup.Template;
 import muster.pages.view.RunOutcome;
@@ -71,7 +71,7 @@ final class JunitFile {
         return TEMPLATE.fill(suite, Map.of());
     }
 
-    private static Case judged(Judged judged) {
+    private static Case judged(CheckResult judged) {
         String message = "%s: %s; allowed: %s".formatted(judged.check(), judged.measured(), judged.allows());
         String text = String.join("\n", judged.witness());
         Problem problem =

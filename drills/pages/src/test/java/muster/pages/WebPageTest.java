@@ -130,8 +130,8 @@ class WebPageTest {
 
     @Test
     void inferredFault_isMarked() {
-        assertThat(text(Runs.inferred())).contains("fault, inferred").doesNotContain("Nothing was broken");
-        assertThat(text(Runs.observed())).contains("Nothing was broken").doesNotContain("fault-bar\"");
+        assertThat(text(Runs.inferred())).contains("fault, inferred").doesNotContain("No fault was injected");
+        assertThat(text(Runs.observed())).contains("No fault was injected").doesNotContain("fault-bar\"");
     }
 
     @Test

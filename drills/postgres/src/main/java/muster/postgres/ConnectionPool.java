@@ -122,7 +122,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     /** Returns a connection to the pool after a call. */
-    void give(PooledConnection connection) {
+    void release(PooledConnection connection) {
         lock.lock();
         try {
             if (busy.remove(connection)) {

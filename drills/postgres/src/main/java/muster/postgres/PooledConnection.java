@@ -70,7 +70,7 @@ final class PooledConnection {
         try (ResultSet row = bound(wanted, call).executeQuery()) {
             row.next();
             return row.getBoolean(4) && !call.kind().local()
-                    ? new Outcome.Refused("%s is in recovery: a primary is asked".formatted(server.name()))
+                    ? new Outcome.Refused("%s is in recovery: the call needs a primary".formatted(server.name()))
                     : new Outcome.Acked(row.getString(1), stamp(row));
         }
     }
@@ -91,7 +91,7 @@ final class PooledConnection {
         LogPosition position;
         try (ResultSet row = answer) {
             if (!row.next()) {
-                return new Outcome.Acked(null, here(call));
+                return new Outcome.Acked(null, readPosition(call));
             }
             value = row.getString(1);
             position = stamp(row);
@@ -102,7 +102,7 @@ final class PooledConnection {
                 : new Outcome.AckedLocally(value, position, warning);
     }
 
-    private LogPosition here(Call call) throws SQLException {
+    private LogPosition readPosition(Call call) throws SQLException {
         try (ResultSet row = bound(statements.read(), call).executeQuery()) {
             row.next();
             return stamp(row);
@@ -119,7 +119,7 @@ final class PooledConnection {
             statement = connection.prepareStatement(wanted.sql());
             prepared.put(wanted, statement);
         }
-        List<Gain> gains = call.kind() == Operation.Kind.TRANSFER ? gains(call) : List.of();
+        List<BalanceChange> gains = call.kind() == Operation.Kind.TRANSFER ? balanceChanges(call) : List.of();
         int at = 1;
         for (int parameter : wanted.parameters()) {
             switch (parameter) {
@@ -139,14 +139,16 @@ final class PooledConnection {
     }
 
     /** The amount that a transfer adds to an account; negative for the account that pays. */
-    private record Gain(String account, long amount) {}
+    private record BalanceChange(String account, long amount) {}
 
     /** Sorts the two accounts by name, so that all transfers lock rows in the same order and cannot deadlock. */
-    private static List<Gain> gains(Call call) {
+    private static List<BalanceChange> balanceChanges(Call call) {
         Transfer transfer = Transfer.parse(Objects.requireNonNull(call.argument(), "a transfer without accounts"))
                 .orElseThrow(() -> new IllegalArgumentException("no transfer: " + call.argument()));
-        return Stream.of(new Gain(transfer.from(), -transfer.amount()), new Gain(transfer.to(), transfer.amount()))
-                .sorted(Comparator.comparing(Gain::account))
+        return Stream.of(
+                        new BalanceChange(transfer.from(), -transfer.amount()),
+                        new BalanceChange(transfer.to(), transfer.amount()))
+                .sorted(Comparator.comparing(BalanceChange::account))
                 .toList();
     }
 

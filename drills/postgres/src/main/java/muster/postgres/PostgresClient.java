@@ -126,7 +126,7 @@ final class PostgresClient implements Client {
             return PostgresOutcomes.of(e);
         } finally {
             if (usable) {
-                pool.give(connection);
+                pool.release(connection);
             } else {
                 pool.drop(connection);
             }

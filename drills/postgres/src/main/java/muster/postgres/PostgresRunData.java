@@ -31,7 +31,7 @@ final class PostgresRunData {
     private static final int ROWS_AT_ONCE = 10_000;
 
     /** An operation on the primary. */
-    private interface Work<T> {
+    private interface PrimaryOperation<T> {
         T on(Member primary, Connection connection) throws SQLException;
     }
 
@@ -157,7 +157,7 @@ final class PostgresRunData {
         }
     }
 
-    private <T> T primary(String what, long untilNanos, Work<T> work) throws InterruptedException {
+    private <T> T primary(String what, long untilNanos, PrimaryOperation<T> work) throws InterruptedException {
         while (true) {
             List<Member> primaries = new ArrayList<>();
             List<String> errors = new ArrayList<>();

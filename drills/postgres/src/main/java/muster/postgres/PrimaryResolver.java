@@ -39,7 +39,7 @@ final class PrimaryResolver implements AutoCloseable {
     }
 
     /** The last known state of one server; guarded by the monitor of {@code servers}. */
-    private static final class Known {
+    private static final class LastState {
         private ServerRole part = ServerRole.UNKNOWN;
         private String why = "no answer yet";
         private long generation;
@@ -49,13 +49,13 @@ final class PrimaryResolver implements AutoCloseable {
     }
 
     private final PostgresConnections connections;
-    private final Map<Member, Known> servers = new LinkedHashMap<>();
+    private final Map<Member, LastState> servers = new LinkedHashMap<>();
     private final List<Thread> pollers = new ArrayList<>();
 
     /** Starts to query every server, each in its own thread. */
     PrimaryResolver(List<Member> members, PostgresConnections connections) {
         this.connections = connections;
-        members.forEach(member -> servers.put(member, new Known()));
+        members.forEach(member -> servers.put(member, new LastState()));
         for (Member member : members) {
             pollers.add(Thread.ofVirtual().name("scout-" + member.name()).start(() -> watch(member)));
         }
@@ -92,11 +92,11 @@ final class PrimaryResolver implements AutoCloseable {
     }
 
     private @Nullable Member primary(Member home, boolean evenSilent) {
-        Known own = known(home);
+        LastState own = known(home);
         if (own.part == ServerRole.PRIMARY && (evenSilent || !silent(own))) {
             return home;
         }
-        for (Map.Entry<Member, Known> other : servers.entrySet()) {
+        for (Map.Entry<Member, LastState> other : servers.entrySet()) {
             if (other.getValue().part == ServerRole.PRIMARY && (evenSilent || !silent(other.getValue()))) {
                 return other.getKey();
             }
@@ -104,7 +104,7 @@ final class PrimaryResolver implements AutoCloseable {
         return null;
     }
 
-    private static boolean silent(Known known) {
+    private static boolean silent(LastState known) {
         return known.silent || (known.asking && System.nanoTime() - known.askedNanos > SILENCE.toNanos());
     }
 
@@ -124,7 +124,7 @@ final class PrimaryResolver implements AutoCloseable {
         }
     }
 
-    private Known known(Member server) {
+    private LastState known(Member server) {
         return Objects.requireNonNull(servers.get(server), server.name());
     }
 
@@ -137,7 +137,7 @@ final class PrimaryResolver implements AutoCloseable {
         Connection connection = null;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                asking(server);
+                recordQueryStart(server);
                 try {
                     if (connection == null) {
                         connection = connections.open(server.client(), PostgresConnections.Purpose.DISCOVERY, LIMIT);
@@ -169,9 +169,9 @@ final class PrimaryResolver implements AutoCloseable {
         }
     }
 
-    private void asking(Member server) {
+    private void recordQueryStart(Member server) {
         synchronized (servers) {
-            Known known = known(server);
+            LastState known = known(server);
             known.askedNanos = System.nanoTime();
             known.asking = true;
         }
@@ -179,7 +179,7 @@ final class PrimaryResolver implements AutoCloseable {
 
     private void recordRole(Member server, ServerRole part) {
         synchronized (servers) {
-            Known known = known(server);
+            LastState known = known(server);
             known.part = part;
             known.why = part == ServerRole.PRIMARY ? "a primary" : "a standby";
             known.asking = false;
@@ -194,7 +194,7 @@ final class PrimaryResolver implements AutoCloseable {
      */
     private void lost(Member server, SQLException error) {
         synchronized (servers) {
-            Known known = known(server);
+            LastState known = known(server);
             known.asking = false;
             known.silent = PostgresOutcomes.silent(error);
             known.why = PostgresOutcomes.describe(error);
@@ -211,7 +211,7 @@ final class PrimaryResolver implements AutoCloseable {
         return List.of(
                 "primary: each client uses its own server while that is a primary, otherwise the first other primary"
                         + " primary in order",
-                "primary: every server is asked each %d ms whether it is in recovery; one that says nothing for %d ms is passed over if another is a primary"
+                "primary: every server is asked each %d ms whether it is in recovery; one that does not answer for %d ms is skipped if another is a primary"
                         .formatted(PERIOD.toMillis(), SILENCE.toMillis()));
     }
 }

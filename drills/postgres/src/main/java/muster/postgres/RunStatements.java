@@ -42,7 +42,7 @@ final class RunStatements {
         insert = Statement.of(logged(schema.name(), """
             INSERT INTO %1$s.registers AS r (key, value, op, version) VALUES ($1, $2, $3, 1)\
             """), comment);
-        transfer = Statement.of(moving(schema.name()), comment);
+        transfer = Statement.of(loggedTransfer(schema.name()), comment);
         write = Statement.of(logged(schema.name(), """
             INSERT INTO %1$s.registers AS r (key, value, op, version) VALUES ($1, $2, $3, 1)
             ON CONFLICT (key) DO UPDATE SET value = excluded.value, op = excluded.op, version = r.version + 1\
@@ -103,7 +103,7 @@ final class RunStatements {
     }
 
     /** Like {@link #logged}, but for two rows. The LSN is read after the second row was written. */
-    private static String moving(String schema) {
+    private static String loggedTransfer(String schema) {
         return """
             WITH moved AS (
                 INSERT INTO %1$s.accounts AS a (name, balance) VALUES ($5, $6), ($7, $8)

@@ -83,7 +83,7 @@ final class ServerStatusQuery implements AutoCloseable {
             StatusSample.ReplicationSample server =
                     connections.ask(member, deadline, connection -> server(member, connection));
             if (!anywhere && server.role() != StatusSample.Role.LEADER) {
-                return new Outcome.Refused("%s is in recovery: a primary is asked".formatted(member.name()));
+                return new Outcome.Refused("%s is in recovery: the call needs a primary".formatted(member.name()));
             }
             return new Outcome.Acked(null, new LogPosition(member.name(), server.term(), server.applied()));
         } catch (SQLException e) {
@@ -145,7 +145,7 @@ final class ServerStatusQuery implements AutoCloseable {
     private @Nullable String sender(ResultSet row, long timeline) throws SQLException {
         if (row.getBoolean(10)) {
             throw new SQLException(
-                    "its role is no member of pg_monitor, and cannot see its upstream server", NOT_ALLOWED);
+                    "its role is not a member of pg_monitor, and cannot see its upstream server", NOT_ALLOWED);
         }
         String host = row.getString(7);
         if (!"streaming".equals(row.getString(6)) || host == null) {

@@ -31,13 +31,13 @@ final class StatusConnections implements AutoCloseable {
         T ask(Connection connection) throws SQLException;
     }
 
-    private static final class Kept {
+    private static final class CachedConnection {
         private final ReentrantLock turn = new ReentrantLock();
         private @Nullable Connection connection;
     }
 
     private final Opener opener;
-    private final Map<Member, Kept> servers = new ConcurrentHashMap<>();
+    private final Map<Member, CachedConnection> servers = new ConcurrentHashMap<>();
 
     StatusConnections(Opener opener) {
         this.opener = opener;
@@ -52,9 +52,9 @@ final class StatusConnections implements AutoCloseable {
      * @throws SQLException if the server does not answer
      */
     <T> T ask(Member member, Duration deadline, Query<T> query) throws SQLException, InterruptedException {
-        Kept kept = servers.computeIfAbsent(member, key -> new Kept());
+        CachedConnection kept = servers.computeIfAbsent(member, key -> new CachedConnection());
         if (!kept.turn.tryLock(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
-            throw new SQLException("no answer to the question before", "08006", new SocketTimeoutException());
+            throw new SQLException("the previous query has not returned", "08006", new SocketTimeoutException());
         }
         try {
             boolean fresh = kept.connection == null;
@@ -72,7 +72,7 @@ final class StatusConnections implements AutoCloseable {
         }
     }
 
-    private <T> T once(Kept kept, Member member, Duration deadline, Query<T> query) throws SQLException {
+    private <T> T once(CachedConnection kept, Member member, Duration deadline, Query<T> query) throws SQLException {
         Connection connection = kept.connection;
         if (connection == null) {
             connection = opener.open(member.client(), deadline);
@@ -94,7 +94,7 @@ final class StatusConnections implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Kept kept : servers.values()) {
+        for (CachedConnection kept : servers.values()) {
             Connection connection = kept.connection;
             if (connection != null) {
                 PostgresConnections.abandon(connection);

@@ -162,7 +162,7 @@ public final class PostgresServers implements AutoCloseable {
     }
 
     /** Copies a file into a server's data directory, readable only by the server. */
-    public void give(String name, Path file) throws IOException, InterruptedException {
+    public void send(String name, Path file) throws IOException, InterruptedException {
         Path copy = data(name).resolve(file.getFileName());
         Files.copy(file, copy);
         Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));

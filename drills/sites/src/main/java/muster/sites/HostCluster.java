@@ -122,7 +122,7 @@ public final class HostCluster implements RegisteredSite {
             opened = store;
             VoterCheck.require(store, site.members(), statusCommand());
             // Open the connections now, so that later queries do not spend their deadlines on it.
-            StatusProbe.around(store, site.members(), System.nanoTime(), DEADLINE);
+            StatusProbe.pollAll(store, site.members(), System.nanoTime(), DEADLINE);
             done = true;
             return new OpenCluster(site, store);
         } finally {
@@ -164,7 +164,7 @@ public final class HostCluster implements RegisteredSite {
                     new HostPostgresSite.DrillSettings(policy, faults, copying));
             PostgresStore store = new PostgresStore(site.members(), login);
             // Open the connections now, so that later queries do not spend their deadlines on it.
-            StatusProbe.around(store, site.members(), System.nanoTime(), DEADLINE);
+            StatusProbe.pollAll(store, site.members(), System.nanoTime(), DEADLINE);
             done = true;
             return new OpenCluster(site, store);
         } finally {
@@ -250,7 +250,7 @@ public final class HostCluster implements RegisteredSite {
         for (PlainHosts.Server server : hosts.etcd()) {
             HostSurvey survey =
                     HostSurvey.of(server.node(), nodeAccess.shell(server.node()), hosts.etcdUnit(), server.port());
-            String mistaken = survey.mistaken(hosts.etcdUnit() + ".service", server.port());
+            String mistaken = survey.findMismatch(hosts.etcdUnit() + ".service", server.port());
             if (mistaken != null) {
                 throw new UserException(
                         ErrorMessage.of(

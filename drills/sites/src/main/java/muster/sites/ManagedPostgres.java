@@ -82,7 +82,7 @@ final class ManagedPostgres {
         return PodCluster.withSite(store(kept, servers, access), store -> {
             // Query several times first. The server behind a service is known only after the primary has answered.
             Duration queryLimit = PodCluster.median(store, members);
-            LeadershipView view = StatusProbe.around(store, members, System.nanoTime(), DEADLINE);
+            LeadershipView view = StatusProbe.pollAll(store, members, System.nanoTime(), DEADLINE);
             PodReadiness.require(view, name());
             return site(ours, policy, queryLimit);
         });

@@ -33,7 +33,7 @@ public record OpenCluster(RunContext runContext) implements AutoCloseable {
 
     /** Asks every server for its current status, and waits up to 3 s for the answers. */
     public LeadershipView status() throws InterruptedException {
-        return StatusProbe.around(store(), site().members(), System.nanoTime(), STATUS_DEADLINE);
+        return StatusProbe.pollAll(store(), site().members(), System.nanoTime(), STATUS_DEADLINE);
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class PodCluster {
         }
         List<Member> members = members();
         return withSite(new PostgresStore(members, access), store -> {
-            LeadershipView view = StatusProbe.around(store, members, System.nanoTime(), DEADLINE);
+            LeadershipView view = StatusProbe.pollAll(store, members, System.nanoTime(), DEADLINE);
             PodReadiness.require(view, cluster.identity().name());
             return site(policy, median(store, members));
         });
@@ -105,13 +105,13 @@ public final class PodCluster {
     }
 
     /** Opens Muster's own servers in any state, and returns them with their credentials. */
-    Reached reach(PodSet set) throws InterruptedException {
+    ConnectedSite reach(PodSet set) throws InterruptedException {
         PostgresAccess access = enter(set);
-        return new Reached(site(FaultPolicy.inspecting(), Duration.ZERO), access);
+        return new ConnectedSite(site(FaultPolicy.inspecting(), Duration.ZERO), access);
     }
 
     /** A site and the credentials for its servers. */
-    public record Reached(PodSite site, PostgresAccess access) {
+    public record ConnectedSite(PodSite site, PostgresAccess access) {
         /** Opens a store with them. Closing the result closes the site too. */
         public OpenCluster cluster() {
             return new OpenCluster(site, new PostgresStore(site.members(), access));

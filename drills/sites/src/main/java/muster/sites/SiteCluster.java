@@ -109,7 +109,7 @@ public final class SiteCluster implements RegisteredSite {
                 Store store = inLanguage(word, etcd, members, servers);
                 secondary.add(new SecondaryStore(store, members, timers(snapshot)));
                 VoterCheck.require(etcd, members, statusCommand());
-                StatusProbe.around(store, members, System.nanoTime(), DEADLINE);
+                StatusProbe.pollAll(store, members, System.nanoTime(), DEADLINE);
             }
             ClusterStateSource stateSource = new KubernetesStateSource(
                     this.cluster.kubeconfig(), apiServers(servers), List.of(set.namespace(), PodStore.NAMESPACE));
@@ -154,7 +154,7 @@ public final class SiteCluster implements RegisteredSite {
             EtcdStore etcd = EtcdStore.withoutHttp(site.members(), keys, new EtcdMetricsPorts(access));
             VoterCheck.require(etcd, site.members(), statusCommand());
             // Perform the TLS and gRPC handshakes now, so that later queries do not spend their deadlines on them.
-            StatusProbe.around(etcd, site.members(), System.nanoTime(), DEADLINE);
+            StatusProbe.pollAll(etcd, site.members(), System.nanoTime(), DEADLINE);
             opened = true;
             return new OpenCluster(site, inLanguage(store, etcd, site.members(), servers));
         } finally {
@@ -206,16 +206,16 @@ public final class SiteCluster implements RegisteredSite {
      * @throws UserException if there are none that Muster may use, or if they cannot be reached
      * @throws ClusterException if no API server answers
      */
-    public PodCluster.Reached pods() throws InterruptedException {
+    public PodCluster.ConnectedSite pods() throws InterruptedException {
         return pods((cluster, access) -> cluster.reach(set));
     }
 
     /** Opens the servers in pods. The result must close the access to their nodes. */
-    private interface Opening<T> {
+    private interface PodOpener<T> {
         T of(PodCluster cluster, NodeAccess access) throws InterruptedException;
     }
 
-    private <T> T pods(Opening<T> opening) throws InterruptedException {
+    private <T> T pods(PodOpener<T> opening) throws InterruptedException {
         NodeAccess access = nodeAccess();
         boolean done = false;
         try {

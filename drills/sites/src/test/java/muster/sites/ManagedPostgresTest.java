@@ -73,9 +73,9 @@ class ManagedPostgresTest {
                 kept(
                         new PostgresManager(PostgresManager.Kind.CLOUD_NATIVE_PG, "CloudNativePG"),
                         2,
-                        "CloudNativePG is at work"),
+                        "CloudNativePG is busy"),
                 drill("cnpg-switchover", new RequestedSwitchover()),
-                "CloudNativePG is at work. Drills need",
+                "CloudNativePG is busy. Drills need",
                 "muster status");
     }
 

@@ -42,17 +42,17 @@ public record Choice<T>(
     @Override
     public Optional<T> read(YamlNode node, String subject, YamlProblems problems) {
         if (node instanceof YamlNode.Scalar scalar && scalar.kind() == YamlNode.Kind.TEXT) {
-            return alone(scalar, subject, problems);
+            return readScalar(scalar, subject, problems);
         }
         if (node instanceof YamlNode.Mapping mapping
                 && mapping.entries().size() == 1
-                && words.stream().anyMatch(word -> word instanceof ChoiceWord.Valued)) {
+                && words.stream().anyMatch(word -> word instanceof ChoiceWord.WithValue)) {
             return withValue(mapping.entries().getFirst(), problems);
         }
         return ValueShape.mismatch(node, subject, expected(), problems);
     }
 
-    private Optional<T> alone(YamlNode.Scalar scalar, String subject, YamlProblems problems) {
+    private Optional<T> readScalar(YamlNode.Scalar scalar, String subject, YamlProblems problems) {
         Optional<T> other = otherwise.flatMap(written -> written.value(scalar.text()));
         Optional<ChoiceWord<T>> known = known(scalar.text());
         if (known.isEmpty() && other.isPresent()) {
@@ -63,8 +63,8 @@ public record Choice<T>(
             return Optional.empty();
         }
         return switch (known.get()) {
-            case ChoiceWord.Bare<T> bare -> Optional.of(bare.value());
-            case ChoiceWord.Valued<?, T> valued -> {
+            case ChoiceWord.WithoutValue<T> bare -> Optional.of(bare.value());
+            case ChoiceWord.WithValue<?, T> valued -> {
                 problems.add(
                         scalar.place(),
                         "%s needs a value: %s"
@@ -81,16 +81,16 @@ public record Choice<T>(
             return Optional.empty();
         }
         return switch (known.get()) {
-            case ChoiceWord.Bare<T> bare -> {
+            case ChoiceWord.WithoutValue<T> bare -> {
                 problems.add(entry.place(), "%s takes no value: write the word alone".formatted(bare.word()));
                 yield Optional.empty();
             }
-            case ChoiceWord.Valued<?, T> valued -> meaning(valued, entry, problems);
+            case ChoiceWord.WithValue<?, T> valued -> meaning(valued, entry, problems);
         };
     }
 
     private static <S, T> Optional<T> meaning(
-            ChoiceWord.Valued<S, T> valued, YamlNode.Entry entry, YamlProblems problems) {
+            ChoiceWord.WithValue<S, T> valued, YamlNode.Entry entry, YamlProblems problems) {
         return valued.shape().read(entry.value(), valued.word(), problems).map(valued.meaning());
     }
 

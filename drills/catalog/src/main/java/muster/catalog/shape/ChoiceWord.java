@@ -12,7 +12,7 @@ public sealed interface ChoiceWord<T> {
     String doc();
 
     /** A word without a value. */
-    record Bare<T>(String word, String doc, T value) implements ChoiceWord<T> {}
+    record WithoutValue<T>(String word, String doc, T value) implements ChoiceWord<T> {}
 
     /**
      * A word with a value.
@@ -20,6 +20,6 @@ public sealed interface ChoiceWord<T> {
      * @param shape the shape of the value
      * @param meaning converts the value to the result of the choice
      */
-    record Valued<S, T>(String word, String doc, ValueShape<S> shape, Function<S, T> meaning)
+    record WithValue<S, T>(String word, String doc, ValueShape<S> shape, Function<S, T> meaning)
             implements ChoiceWord<T> {}
 }

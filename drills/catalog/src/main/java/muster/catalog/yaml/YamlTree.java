@@ -188,7 +188,7 @@ public final class YamlTree {
         } catch (IllegalArgumentException e) {
             // For an invalid escape such as \UFFFFFFFF, the library does not catch the exceptions of Integer and
             // Character.
-            ScannerException refusal = new ScannerException("an escape after this place names no character", reached);
+            ScannerException refusal = new ScannerException("invalid escape sequence after this position", reached);
             refusal.addSuppressed(e);
             throw refusal;
         } catch (MarkedYamlEngineException | ReaderException e) {

@@ -46,8 +46,7 @@ public record BankInvariant() implements Check {
             OptionalLong sum = sum(snapshots.get(index));
             if (sum.isEmpty()) {
                 return new Verdict.Undecided(
-                        "not measured",
-                        "Call %d was answered with no list of balances.".formatted(snapshots.id(index)));
+                        "not measured", "Call %d did not return a list of balances.".formatted(snapshots.id(index)));
             }
             if (sum.getAsLong() != 0) {
                 selection.add(index);
@@ -124,7 +123,7 @@ public record BankInvariant() implements Check {
     private static Verdict broken(Evidence evidence, OperationList wrong, String measured) {
         Operation first = wrong.getFirst();
         long sum = sum(first).orElseThrow();
-        @Nullable Operation half = half(evidence, first, sum);
+        @Nullable Operation half = findPartialTransfer(evidence, first, sum);
         List<String> witness = new ArrayList<>();
         if (half != null) {
             witness.add(OperationText.call(half));
@@ -152,7 +151,7 @@ public record BankInvariant() implements Check {
      * Returns the transfer whose half-application explains a wrong sum; null if no single transfer sent before the snapshot's response
      * does.
      */
-    private static @Nullable Operation half(Evidence evidence, Operation snapshot, long sum) {
+    private static @Nullable Operation findPartialTransfer(Evidence evidence, Operation snapshot, long sum) {
         OperationList calls = evidence.calls();
         return IntStream.range(0, calls.size())
                 .filter(index ->

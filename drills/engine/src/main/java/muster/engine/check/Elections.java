@@ -119,7 +119,7 @@ public record Elections(int atMost) implements Check {
                 .filter(spacing -> spacing.answered() > 0)
                 .toList();
         if (answering.isEmpty()) {
-            return Optional.of("No member answered while something was broken.");
+            return Optional.of("No member answered during the fault.");
         }
         int voters = evidence.facts().members().size();
         long dense = answering.stream().filter(Elections::dense).count();

@@ -46,7 +46,7 @@ public record ElementAccounting(
         OperationList all = evidence.calls();
         OperationList calls = all.where(index -> all.kind(index) == Operation.Kind.INSERT
                 || (all.kind(index) == Operation.Kind.READ && all.acknowledged(index)));
-        Counting counting = new Counting(evidence, calls);
+        Counter counting = new Counter(evidence, calls);
         for (OperationList element : calls.byKey()) {
             OperationList reads = element.where(index -> element.kind(index) == Operation.Kind.READ);
             for (int index = 0; index < element.size(); index++) {
@@ -59,7 +59,7 @@ public record ElementAccounting(
     }
 
     /** Collects the figures of the accounting. */
-    private static final class Counting {
+    private static final class Counter {
         private final boolean readBack;
         private final RecoveredWrites inStore;
         private final OperationList.Selection acknowledged;
@@ -71,7 +71,7 @@ public record ElementAccounting(
         private long attempted;
         private long judged;
 
-        Counting(Evidence evidence, OperationList calls) {
+        Counter(Evidence evidence, OperationList calls) {
             readBack = evidence.readBack();
             inStore = evidence.state();
             acknowledged = calls.select();

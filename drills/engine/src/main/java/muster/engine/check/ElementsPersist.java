@@ -74,7 +74,7 @@ public record ElementsPersist() implements Check {
                         CheckFigures.row("attempted", Quantities.grouped(accounts.attempted())),
                         row("acknowledged", accounts.acknowledged()),
                         row("lost after recovery", accounts.lost()),
-                        row("recovered: never answered, and there", accounts.recovered()),
+                        row("recovered: not acknowledged, but stored", accounts.recovered()),
                         row("duplicated", accounts.duplicated()),
                         row("never visible", accounts.neverVisible()),
                         row("missed by a read once known", accounts.vanished()))));
@@ -107,7 +107,7 @@ public record ElementsPersist() implements Check {
         });
         addLines(lines, accounts.lost(), "and is not there");
         addLines(lines, accounts.neverVisible(), "and no read saw it");
-        addLines(lines, accounts.duplicated(), "and is there more than once");
+        addLines(lines, accounts.duplicated(), "and is stored more than once");
         return lines;
     }
 

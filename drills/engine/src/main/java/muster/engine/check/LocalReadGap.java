@@ -100,7 +100,7 @@ public record LocalReadGap(Duration atMost) implements Check {
             doubts.add("whether %s answered none for more than %s cannot be determined"
                     .formatted(member, Quantities.length(atMost)));
         } else if (tooSparse(evidence, reads)) {
-            doubts.add("%s was asked too seldom while something was broken".formatted(member));
+            doubts.add("%s got too few reads during the fault".formatted(member));
         }
     }
 

@@ -85,14 +85,14 @@ public record RestoredToSnapshot() implements Check {
                                         Quantities.count(gone.size(), "acknowledged write"),
                                         gone.getFirst().id(),
                                         gone.getLast().id(),
-                                        either(meanwhile, inStore))));
+                                        describeConcurrentWrites(meanwhile, inStore))));
     }
 
     /**
      * Describes the writes acknowledged while the snapshot was saved. The snapshot has only some of them, depending on the moment that it
      * represents.
      */
-    private static String either(OperationList meanwhile, BitSet inStore) {
+    private static String describeConcurrentWrites(OperationList meanwhile, BitSet inStore) {
         long gone = state(meanwhile, inStore, false).size();
         return meanwhile.isEmpty()
                 ? ""

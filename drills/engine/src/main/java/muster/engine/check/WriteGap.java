@@ -153,7 +153,7 @@ public record WriteGap(DurationLimit atMost) implements Check {
         return Optional.of("Only %s attempted while %s; %d are needed to measure a gap of %s."
                 .formatted(
                         attempts == 1 ? "1 write was" : "%d writes were".formatted(attempts),
-                        fault.isPresent() ? "something was broken" : "the load ran",
+                        fault.isPresent() ? "a fault was active" : "the load ran",
                         needed,
                         Quantities.length(limit)));
     }

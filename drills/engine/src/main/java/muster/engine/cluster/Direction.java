@@ -9,12 +9,12 @@ public enum Direction {
     /** Outgoing packets only: the member can receive but cannot send. */
     OUT;
 
-    /** Returns the name used in sentences: "what comes in". */
+    /** Returns the name used in sentences: "incoming packets". */
     public String describe() {
         return switch (this) {
-            case BOTH -> "what comes in and what goes out";
-            case IN -> "what comes in";
-            case OUT -> "what goes out";
+            case BOTH -> "packets in both directions";
+            case IN -> "incoming packets";
+            case OUT -> "outgoing packets";
         };
     }
 }

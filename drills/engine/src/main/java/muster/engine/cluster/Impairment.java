@@ -38,10 +38,10 @@ public sealed interface Impairment {
     }
 
     /**
-     * Packets leave the node later, so that a round trip takes longer.
+     * Delays outgoing packets, so that a round trip takes longer.
      *
-     * @param latency by how much, in whole milliseconds
-     * @param jitter by how much more or less at random: at most the latency
+     * @param latency the added delay, in whole milliseconds
+     * @param jitter the random variation of the delay; at most the latency
      */
     record Delay(Duration latency, Duration jitter) implements Impairment {
         public Delay {
@@ -55,7 +55,7 @@ public sealed interface Impairment {
             return "delay";
         }
 
-        /** The answers come back without a delay: it is there once in each round trip. */
+        /** Responses are not delayed, so each round trip has the delay once. */
         @Override
         public Direction direction() {
             return Direction.OUT;

@@ -14,7 +14,7 @@ public interface ManagerRequest {
      * @throws muster.engine.history.ClusterException if the manager refuses or does not answer, with the reason
      * @throws InterruptedException if this thread is interrupted
      */
-    String give() throws InterruptedException;
+    String send() throws InterruptedException;
 
     /** Asks the manager whether it carried out the request and the result still holds; exit status 0 if so. */
     Shell.Result done();

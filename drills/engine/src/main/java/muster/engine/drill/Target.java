@@ -11,10 +11,10 @@ public sealed interface Target {
         return switch (this) {
             case Leader any -> "the leader";
             case Follower any -> "a follower";
-            case QuorumOfMembers any -> "as few members as take the quorum, the leader first";
+            case QuorumOfMembers any -> "the fewest members whose failure causes quorum loss, the leader first";
             case Minority any -> "as many members as the cluster can lose, the leader first";
             case Every every -> "every member";
-            case Spared any -> "a member that is spared when the quorum is taken";
+            case Spared any -> "a member that survives the quorum loss";
             case Hit hit -> "the member that the enclosing fault hit";
             case Nth nth ->
                 "the %s member".formatted(List.of("first", "second", "third").get(nth.number() - 1));

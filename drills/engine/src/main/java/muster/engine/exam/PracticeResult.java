@@ -34,12 +34,12 @@ public record PracticeResult(
      *
      * @param at since the start of the practice
      */
-    public record Moment(Duration at, String text) {}
+    public record DebriefLine(Duration at, String text) {}
 
     /** Returns what happened and what the person noticed and did, without the commands. */
-    public List<Moment> moments() {
+    public List<DebriefLine> moments() {
         return List.of(
-                        new Moment(
+                        new DebriefLine(
                                 happened,
                                 "%s: %s"
                                         .formatted(
@@ -53,7 +53,7 @@ public record PracticeResult(
                 .toList();
     }
 
-    private static Moment moment(@Nullable Duration at, String text) {
-        return new Moment(at == null ? Duration.ofSeconds(-1) : at, text);
+    private static DebriefLine moment(@Nullable Duration at, String text) {
+        return new DebriefLine(at == null ? Duration.ofSeconds(-1) : at, text);
     }
 }

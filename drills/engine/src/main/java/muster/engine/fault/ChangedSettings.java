@@ -8,11 +8,11 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
 /**
- * A PostgreSQL server runs with other settings than its own, without a restart.
+ * Overrides settings of a PostgreSQL server, without a restart.
  *
- * @param synchronousStandbys {@code synchronous_standby_names}; empty if it is left as it is
- * @param synchronousCommit {@code synchronous_commit}; empty if it is left as it is
- * @param applyDelay {@code recovery_min_apply_delay}: by how much a standby replays later than it could; zero if not at all
+ * @param synchronousStandbys {@code synchronous_standby_names}; empty to leave it unchanged
+ * @param synchronousCommit {@code synchronous_commit}; empty to leave it unchanged
+ * @param applyDelay {@code recovery_min_apply_delay}: how long a standby delays WAL replay; zero for no delay
  */
 @JsonTypeName("settings")
 public record ChangedSettings(String synchronousStandbys, String synchronousCommit, Duration applyDelay)

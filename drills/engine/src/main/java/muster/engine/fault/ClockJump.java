@@ -7,7 +7,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
 /**
- * The process sees another time than it is.
+ * Shifts the clock of a server's process.
  *
  * @param by forward, or backward if negative
  */
@@ -41,6 +41,6 @@ public record ClockJump(Duration by) implements Fault {
 
     @Override
     public String recoveryText() {
-        return "its clock is set right";
+        return "its clock is reset";
     }
 }

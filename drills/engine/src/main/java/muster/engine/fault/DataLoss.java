@@ -35,6 +35,6 @@ public record DataLoss() implements Fault {
 
     @Override
     public String recoveryText() {
-        return "an empty one takes its place and fetches the data from the others";
+        return "it is replaced by an empty one, which copies the data from the others";
     }
 }

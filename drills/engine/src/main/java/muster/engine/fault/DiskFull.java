@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The file system that the member keeps its data on is full: the next space that it needs for its database or log kills it. */
+/** Fills the file system of the member's data. The member crashes when its database or log must grow. */
 @JsonTypeName("disk-full")
 public record DiskFull() implements Fault {
     @Override
@@ -35,6 +35,6 @@ public record DiskFull() implements Fault {
 
     @Override
     public String recoveryText() {
-        return "the space is given back and the process started again with its data";
+        return "the space is freed and the process started again with its data";
     }
 }

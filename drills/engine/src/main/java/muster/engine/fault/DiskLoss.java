@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The process dies and its disk is out of reach, with its data. */
+/** The process dies and its disk becomes unavailable. */
 @JsonTypeName("lose-disk")
 public record DiskLoss() implements Fault {
     @Override
@@ -30,7 +30,7 @@ public record DiskLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its process dies (SIGKILL) and its data is out of reach";
+        return "its process dies (SIGKILL) and its data becomes unavailable";
     }
 
     @Override

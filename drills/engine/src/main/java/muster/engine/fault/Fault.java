@@ -51,7 +51,7 @@ public sealed interface Fault
      * @param leads true if it hits the leader
      */
     default Prediction cost(Timers timers, boolean leads) {
-        // Dead, paused or cut off: to its followers it is all the same.
+        // Followers cannot distinguish a dead leader from a paused or isolated one.
         return leads && takesVoter() ? new Prediction.OneElection(timers) : Prediction.NoGap.under(timers);
     }
 

@@ -168,7 +168,7 @@ public final class Injection implements AutoCloseable {
                         intent.id(), injectionContext.token(), sent.scripts().inject()),
                 "nothing was reported done");
         if (fault.order() != null) {
-            var _ = fault.order().give();
+            var _ = fault.order().send();
         }
         if (fault.byHand()) {
             injectionContext.site().manualStep().ask("switch off %s now".formatted(intent.node()));

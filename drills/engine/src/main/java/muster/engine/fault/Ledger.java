@@ -94,7 +94,7 @@ public final class Ledger implements AutoCloseable {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of("ledger-not-written", "the ledger %s cannot be written: %s", path, e.getMessage()),
-                    "make the folder writable, or name another one in MUSTER_STATE_HOME",
+                    "make the folder writable, or set MUSTER_STATE_HOME to another one",
                     e);
         }
     }

@@ -39,7 +39,7 @@ public final class LedgerRecovery {
             if (intent.machine() != null && !intent.machine().equals(machine)) {
                 return new Outcome(
                         false,
-                        "%s has the machine id %s now, and it was done to %s: nothing was changed there"
+                        "%s has the machine id %s now, but the fault was injected into %s: nothing was changed there"
                                 .formatted(intent.node(), machine, intent.machine()));
             }
             // Another version of Muster may have injected the fault, so the scripts are installed again.
@@ -48,7 +48,7 @@ public final class LedgerRecovery {
             return new Outcome(false, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Outcome(false, "interrupted before anything was asked");
+            return new Outcome(false, "interrupted before the node was contacted");
         }
         List<String> seen = new ArrayList<>();
         List<String> left = new ArrayList<>();

@@ -11,7 +11,7 @@ import muster.engine.history.Timers;
 /**
  * A packet filter on the member's node cuts its links to some of its peers.
  *
- * @param from which of them
+ * @param from the peers to disconnect
  * @param direction which packets are dropped
  */
 @JsonTypeName("cut")
@@ -59,7 +59,7 @@ public record LinkCut(PeerScope from, Direction direction) implements Fault {
                         direction.describe(),
                         switch (from) {
                             case ONE -> "one peer";
-                            case REST -> "every peer that is not hit too";
+                            case REST -> "every unaffected peer";
                         });
     }
 

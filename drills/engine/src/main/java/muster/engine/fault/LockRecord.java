@@ -37,10 +37,10 @@ public final class LockRecord {
      * @param token the lock's token, which the nodes compare
      * @param who the description of the holder that others see
      */
-    record Note(String site, @JsonProperty("incarnation") String instanceId, String token, String who) {}
+    record Holder(String site, @JsonProperty("incarnation") String instanceId, String token, String who) {}
 
     /** True if a lock is held, or was left by an ended process. */
-    public boolean noted() {
+    public boolean exists() {
         return Files.exists(file);
     }
 
@@ -50,7 +50,7 @@ public final class LockRecord {
      * @throws UserException if the record cannot be read
      */
     public Optional<String> site() {
-        return noted() ? Optional.of(read().site()) : Optional.empty();
+        return exists() ? Optional.of(read().site()) : Optional.empty();
     }
 
     /**
@@ -61,10 +61,10 @@ public final class LockRecord {
      * @throws UserException if the record cannot be read or deleted
      */
     public Optional<String> release(Site site) throws InterruptedException {
-        if (!noted()) {
+        if (!exists()) {
             return Optional.empty();
         }
-        Note note = read();
+        Holder note = read();
         boolean here = note.site().equals(site.name()) && note.instanceId().equals(site.instanceId());
         if (here) {
             for (String node : site.nodes()) {
@@ -87,7 +87,7 @@ public final class LockRecord {
     /**
      * @throws UserException if the record cannot be written; nothing may be locked then
      */
-    void note(Note note) {
+    void note(Holder note) {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -98,9 +98,9 @@ public final class LockRecord {
         }
     }
 
-    private Note read() {
+    private Holder read() {
         try {
-            return Codec.read(Note.class, Files.readString(file));
+            return Codec.read(Holder.class, Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
             throw unusable(e);
         }

@@ -8,7 +8,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
 /**
- * A packet filter on the member's node keeps it from one side.
+ * A packet filter on the member's node isolates it from its peers, its clients or both.
  *
  * @param from which side
  * @param direction which packets are dropped

@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The member's whole node is lost at once, with the other things that live there. */
+/** The member's whole node fails at once, with all its pods. */
 @JsonTypeName("node-loss")
 public record NodeLoss() implements Fault {
     @Override
@@ -30,7 +30,7 @@ public record NodeLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its whole node is lost: no packet of it gets out, its K3s server and the processes of all its containers die (SIGKILL)";
+        return "its whole node is lost: it sends no packets, and its K3s server and the processes of all its containers die (SIGKILL)";
     }
 
     @Override

@@ -11,11 +11,11 @@ import muster.engine.history.Prediction;
 import muster.engine.history.Timers;
 
 /**
- * Packets leave the member's node later, so that a round trip takes longer.
+ * Delays the member's outgoing packets, so that a round trip takes longer.
  *
- * @param to between the member and whom
- * @param latency by how much
- * @param jitter by how much more or less, at random: at most the latency
+ * @param to the affected links
+ * @param latency the added delay
+ * @param jitter the random variation of the delay; at most the latency
  */
 @JsonTypeName("delay")
 public record PacketDelay(CutScope to, Duration latency, Duration jitter) implements Fault {
@@ -29,7 +29,7 @@ public record PacketDelay(CutScope to, Duration latency, Duration jitter) implem
         return new ResolvedFault.Impair(member, to, new Impairment.Delay(latency, jitter));
     }
 
-    /** Its messages come late, and they come. */
+    /** Its messages still arrive. */
     @Override
     public boolean takesVoter() {
         return false;
@@ -40,7 +40,7 @@ public record PacketDelay(CutScope to, Duration latency, Duration jitter) implem
         return false;
     }
 
-    /** Once, the followers wait for a heartbeat longer by the delay. After that heartbeats are as frequent as before. */
+    /** The delay lengthens one interval between heartbeats. After that heartbeats are as frequent as before. */
     @Override
     public Prediction cost(Timers timers, boolean leads) {
         boolean missed = addedLatency().plus(timers.heartbeat()).compareTo(timers.election()) >= 0;

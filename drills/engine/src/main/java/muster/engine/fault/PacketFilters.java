@@ -21,13 +21,13 @@ import muster.engine.history.UserException;
 
 /**
  * Builds the scripts of network faults. Each fault has one nftables table, which is created and deleted atomically, by a name that
- * tells what it drops. Rules of others are not touched, and the loopback is left alone. The same script does it on every kind of node.
+ * tells what it drops. Other rules and loopback traffic are not affected. Every kind of node uses the same script.
  */
 public final class PacketFilters {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** The kernel is asked whether it would take such a table; nothing is changed. */
+    /** Checks that the kernel supports such a table. Changes nothing. */
     private static final ShellCommand TRIAL = ShellCommand.script("""
             nft --check -f - <<'END'
             create table inet muster_trial
@@ -36,7 +36,7 @@ public final class PacketFilters {
             END
             """);
 
-    /** The same of a queue that delays them. */
+    /** Checks that the kernel can delay packets. */
     private static final ShellCommand NETEM_TRIAL = ShellCommand.script("""
             unshare --net sh -ec '
                 tc qdisc add dev lo root handle 1: htb
@@ -54,28 +54,28 @@ public final class PacketFilters {
      *
      * @param name in a sentence: "the lab"
      * @param command takes a verb of the script
-     * @param between the port on which members reach each other
-     * @param serves the port on which a member serves its clients
+     * @param peerPort the port on which members reach each other
+     * @param clientPort the port on which a member serves its clients
      * @param address the address at which the others reach a member
      * @param delaysWithoutNetem true if {@code delay-packets.pl} is beside the script
      */
     public record FilterPlace(
             String name,
             ShellCommand command,
-            int between,
-            int serves,
+            int peerPort,
+            int clientPort,
             Function<Member, String> address,
             boolean delaysWithoutNetem) {
 
-        /** One where only the kernel can delay packets. */
+        /** Creates a location that needs netem to delay packets. */
         public FilterPlace(
-                String name, ShellCommand command, int between, int serves, Function<Member, String> address) {
-            this(name, command, between, serves, address, false);
+                String name, ShellCommand command, int peerPort, int clientPort, Function<Member, String> address) {
+            this(name, command, peerPort, clientPort, address, false);
         }
     }
 
     /**
-     * Tries nothing yet.
+     * Does not contact the node yet.
      *
      * @param location where packets are dropped
      * @param shell a shell on some node
@@ -90,7 +90,7 @@ public final class PacketFilters {
         return NodeScript.read("filter.sh");
     }
 
-    /** @throws UserException if the node's kernel takes no packet filter from us, with its own words */
+    /** @throws UserException if the node's kernel rejects packet filters; includes its error */
     private synchronized void require() {
         if (!tried) {
             tryOut(
@@ -134,10 +134,10 @@ public final class PacketFilters {
     }
 
     /**
-     * Between the member and one side.
+     * Returns the scripts that drop or delay packets between the member and its peers, its clients or both.
      *
-     * @param others the other members, who are tried to prove it
-     * @throws UserException if the node's kernel cannot do it, with its own words
+     * @param others the other members; connections to them verify the filter
+     * @throws UserException if the node's kernel does not support it; includes its error
      */
     public FaultScripts impair(ResolvedFault.Impair impair, List<Member> others) {
         require();
@@ -150,9 +150,9 @@ public final class PacketFilters {
     }
 
     /**
-     * Between the member and those named.
+     * Returns the scripts that drop packets between the member and the given peers.
      *
-     * @throws UserException if the node's kernel cannot do it, with its own words
+     * @throws UserException if the node's kernel does not support it; includes its error
      */
     public FaultScripts cut(ResolvedFault.Cut cut) {
         require();
@@ -168,13 +168,13 @@ public final class PacketFilters {
     }
 
     /**
-     * Between the member's whole node and every other machine, the packets of its pods among them; the way by which the node is entered
+     * Returns the scripts that drop all packets between the member's node and other machines, including pod traffic. The SSH port
      * stays open.
      *
-     * @param others the other members, who are tried to prove it
-     * @throws UserException if the node's kernel cannot do it, with its own words
+     * @param others the other members; connections to them verify the filter
+     * @throws UserException if the node's kernel does not support it; includes its error
      */
-    public FaultScripts alone(Member member, List<Member> others) {
+    public FaultScripts isolateNode(Member member, List<Member> others) {
         require();
         return scripts(member, "muster_node_alone", "all", new Impairment.Drop(Direction.BOTH, 100), "any", others);
     }
@@ -188,8 +188,8 @@ public final class PacketFilters {
                 id(impairment.direction()),
                 impairment.effect(),
                 reach,
-                String.valueOf(location.between()),
-                String.valueOf(location.serves())));
+                String.valueOf(location.peerPort()),
+                String.valueOf(location.clientPort())));
         for (Member peer : peers) {
             arguments.add("%s=%s".formatted(peer.name(), location.address().apply(peer)));
         }

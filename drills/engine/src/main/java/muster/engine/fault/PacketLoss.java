@@ -11,7 +11,7 @@ import muster.engine.history.Member;
 /**
  * A packet filter on the member's node drops some packets at random.
  *
- * @param to between the member and whom
+ * @param to the affected links
  * @param percent how many, 1 to 99
  */
 @JsonTypeName("loss")
@@ -26,7 +26,7 @@ public record PacketLoss(CutScope to, int percent) implements Fault {
         return new ResolvedFault.Impair(member, to, new Impairment.Drop(Direction.BOTH, percent));
     }
 
-    /** TCP sends again what was lost. */
+    /** TCP retransmits lost packets. */
     @Override
     public boolean takesVoter() {
         return false;

@@ -6,11 +6,11 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The node loses its power, and nothing on it can end in order. */
+/** The node loses power, so nothing on it shuts down cleanly. */
 @JsonTypeName("power-cut")
 public record PowerCut() implements Fault {
 
-    /** A person walks to it. */
+    /** Includes the time that a person needs to reach the machine. */
     private static final Duration AWAY = Duration.ofMinutes(15);
 
     @Override

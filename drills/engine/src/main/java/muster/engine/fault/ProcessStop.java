@@ -7,7 +7,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Prediction;
 import muster.engine.history.Timers;
 
-/** The process shuts down cleanly (SIGTERM), as for a restart, and stays ended until the recovery. */
+/** The process shuts down cleanly (SIGTERM), as for a restart, and stays down until the recovery. */
 @JsonTypeName("stop")
 public record ProcessStop() implements Fault {
     @Override

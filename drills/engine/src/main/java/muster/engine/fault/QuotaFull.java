@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.history.Member;
 
-/** The database is full by etcd's own quota: every member refuses writes until space is freed and the alarm disarmed. */
+/** The database exceeds etcd's space quota: every member refuses writes until space is freed and the alarm disarmed. */
 @JsonTypeName("quota-full")
 public record QuotaFull() implements Fault {
     @Override

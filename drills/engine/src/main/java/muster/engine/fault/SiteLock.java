@@ -59,7 +59,7 @@ public final class SiteLock implements AutoCloseable {
     public static SiteLock take(Site site, String who, LockRecord held) throws InterruptedException {
         var _ = held.release(site);
         SiteLock lock = new SiteLock(site, held);
-        held.note(new LockRecord.Note(site.name(), site.instanceId(), lock.token, who));
+        held.note(new LockRecord.Holder(site.name(), site.instanceId(), lock.token, who));
         boolean taken = false;
         try {
             lock.acquire(who);
@@ -189,7 +189,7 @@ public final class SiteLock implements AutoCloseable {
             case NodeGuard.REFUSED ->
                 new UserException(
                         ErrorMessage.of("site-locked", "%s", text),
-                        "wait for its end, or stop it: muster halt \"why\"");
+                        "wait until it ends, or stop it: muster halt \"why\"");
             default ->
                 throw new ClusterException(ErrorMessage.of("site-not-locked", "the lock cannot be taken: %s", text));
         };

@@ -13,7 +13,7 @@ final class HistoryFields {
 
     /** The field names that a line may have. */
     @SuppressWarnings("ImmutableEnumChecker") // The bytes of a name are never modified.
-    enum Word {
+    enum FieldName {
         SEND,
         DONE,
         LATE,
@@ -38,12 +38,12 @@ final class HistoryFields {
         private final byte[] name = name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static final Word[] WORDS = Word.values();
-    private static final Word[][] BY_LENGTH = IntStream.rangeClosed(0, 8)
+    private static final FieldName[] WORDS = FieldName.values();
+    private static final FieldName[][] BY_LENGTH = IntStream.rangeClosed(0, 8)
             .mapToObj(length -> Arrays.stream(WORDS)
                     .filter(word -> word.name.length == length)
-                    .toArray(Word[]::new))
-            .toArray(Word[][]::new);
+                    .toArray(FieldName[]::new))
+            .toArray(FieldName[][]::new);
 
     private static final Operation.Kind[] KINDS = Operation.Kind.values();
     private static final byte[][] KIND_NAMES = Arrays.stream(KINDS)
@@ -109,14 +109,14 @@ final class HistoryFields {
         }
     }
 
-    boolean has(Word word) {
+    boolean has(FieldName word) {
         return seen[word.ordinal()] == line;
     }
 
     /**
      * @throws IllegalArgumentException if the line has no such number
      */
-    long number(Word word) {
+    long number(FieldName word) {
         if (!has(word) || ends[word.ordinal()] >= 0) {
             throw missing(word);
         }
@@ -124,7 +124,7 @@ final class HistoryFields {
     }
 
     /** The code of a text; {@link TextDictionary#NONE} if the line has no such field. */
-    int optional(Word word) {
+    int optional(FieldName word) {
         return has(word) ? text(word) : TextDictionary.NONE;
     }
 
@@ -133,7 +133,7 @@ final class HistoryFields {
      *
      * @throws IllegalArgumentException if the line has no such text
      */
-    int text(Word word) {
+    int text(FieldName word) {
         int begin = begin(word);
         return texts.code(bytes, begin, ends[word.ordinal()], place + begin);
     }
@@ -143,7 +143,7 @@ final class HistoryFields {
      *
      * @throws IllegalArgumentException if the line has no such text
      */
-    String name(Word word) {
+    String name(FieldName word) {
         int begin = begin(word);
         int number = word.ordinal();
         byte[] last = nameBytes[number];
@@ -158,8 +158,8 @@ final class HistoryFields {
      * @throws IllegalArgumentException if the line has no kind
      */
     Operation.Kind kind() {
-        int begin = begin(Word.KIND);
-        int end = ends[Word.KIND.ordinal()];
+        int begin = begin(FieldName.KIND);
+        int end = ends[FieldName.KIND.ordinal()];
         for (int i = 0; i < KINDS.length; i++) {
             if (Arrays.equals(bytes, begin, end, KIND_NAMES[i], 0, KIND_NAMES[i].length)) {
                 return KINDS[i];
@@ -168,14 +168,14 @@ final class HistoryFields {
         throw new IllegalArgumentException("no kind of call is called " + TextDictionary.unescaped(bytes, begin, end));
     }
 
-    private int begin(Word word) {
+    private int begin(FieldName word) {
         if (!has(word) || ends[word.ordinal()] < 0) {
             throw missing(word);
         }
         return begins[word.ordinal()];
     }
 
-    private static IllegalArgumentException missing(Word word) {
+    private static IllegalArgumentException missing(FieldName word) {
         return new IllegalArgumentException(
                 "%s is missing".formatted(word.name().toLowerCase(Locale.ROOT)));
     }
@@ -185,7 +185,7 @@ final class HistoryFields {
         int begin = at;
         int end = textEnd();
         at = end + 1;
-        for (Word word : end - begin < BY_LENGTH.length ? BY_LENGTH[end - begin] : WORDS) {
+        for (FieldName word : end - begin < BY_LENGTH.length ? BY_LENGTH[end - begin] : WORDS) {
             if (word.name[0] == bytes[begin] && Arrays.equals(bytes, begin, end, word.name, 0, word.name.length)) {
                 return word.ordinal();
             }
@@ -201,7 +201,7 @@ final class HistoryFields {
                 return i;
             }
         }
-        throw new IllegalArgumentException("a text without its end");
+        throw new IllegalArgumentException("an unterminated string");
     }
 
     private long number() {

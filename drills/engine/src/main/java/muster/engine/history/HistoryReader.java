@@ -80,77 +80,79 @@ final class HistoryReader {
     }
 
     private void take() {
-        if (fields.has(HistoryFields.Word.SEND)) {
+        if (fields.has(HistoryFields.FieldName.SEND)) {
             sent();
-        } else if (fields.has(HistoryFields.Word.DONE)) {
-            int row = Math.toIntExact(fields.number(HistoryFields.Word.DONE));
+        } else if (fields.has(HistoryFields.FieldName.DONE)) {
+            int row = Math.toIntExact(fields.number(HistoryFields.FieldName.DONE));
             if (table.present(row)) {
-                ended(table.done(row, fields.number(HistoryFields.Word.AT)), row);
+                ended(table.done(row, fields.number(HistoryFields.FieldName.AT)), row);
             }
-        } else if (fields.has(HistoryFields.Word.LATE)) {
-            int row = Math.toIntExact(fields.number(HistoryFields.Word.LATE));
+        } else if (fields.has(HistoryFields.FieldName.LATE)) {
+            int row = Math.toIntExact(fields.number(HistoryFields.FieldName.LATE));
             if (table.present(row)) {
-                OutcomeColumn late = table.late(row, fields.number(HistoryFields.Word.AT));
+                OutcomeColumn late = table.late(row, fields.number(HistoryFields.FieldName.AT));
                 ended(late, table.lateResponses() - 1);
             }
         } else {
             found.add(
-                    fields.number(HistoryFields.Word.FOUND),
-                    fields.text(HistoryFields.Word.VALUE),
-                    fields.number(HistoryFields.Word.COPIES),
-                    fields.name(HistoryFields.Word.MEMBER),
-                    fields.number(HistoryFields.Word.EPOCH),
-                    fields.number(HistoryFields.Word.POSITION));
+                    fields.number(HistoryFields.FieldName.FOUND),
+                    fields.text(HistoryFields.FieldName.VALUE),
+                    fields.number(HistoryFields.FieldName.COPIES),
+                    fields.name(HistoryFields.FieldName.MEMBER),
+                    fields.number(HistoryFields.FieldName.EPOCH),
+                    fields.number(HistoryFields.FieldName.POSITION));
         }
     }
 
     private void sent() {
-        long id = fields.number(HistoryFields.Word.SEND);
+        long id = fields.number(HistoryFields.FieldName.SEND);
         int row = Math.toIntExact(id);
         int common = table.common(
-                Math.toIntExact(fields.number(HistoryFields.Word.CLIENT)),
+                Math.toIntExact(fields.number(HistoryFields.FieldName.CLIENT)),
                 fields.kind(),
-                fields.name(HistoryFields.Word.ENDPOINT));
+                fields.name(HistoryFields.FieldName.ENDPOINT));
         sent += table.present(row) ? 0 : 1;
         rows = Math.max(rows, row + 1);
         table.sent(
                 row,
                 id,
                 common,
-                fields.number(HistoryFields.Word.PROCESS),
-                fields.number(HistoryFields.Word.DUE),
-                fields.number(HistoryFields.Word.AT));
+                fields.number(HistoryFields.FieldName.PROCESS),
+                fields.number(HistoryFields.FieldName.DUE),
+                fields.number(HistoryFields.FieldName.AT));
         table.texts(
                 row,
-                fields.text(HistoryFields.Word.KEY),
-                fields.optional(HistoryFields.Word.ARGUMENT),
-                fields.optional(HistoryFields.Word.EXPECTED));
+                fields.text(HistoryFields.FieldName.KEY),
+                fields.optional(HistoryFields.FieldName.ARGUMENT),
+                fields.optional(HistoryFields.FieldName.EXPECTED));
         table.done(row, Long.MAX_VALUE)
-                .failed(row, OutcomeColumn.Ending.UNKNOWN, texts.code("its end was never recorded"));
+                .failed(row, OutcomeColumn.OutcomeKind.UNKNOWN, texts.code("its end was never recorded"));
     }
 
     private void ended(OutcomeColumn outcomes, int row) {
-        String outcome = fields.name(HistoryFields.Word.OUTCOME);
+        String outcome = fields.name(HistoryFields.FieldName.OUTCOME);
         switch (outcome) {
-            case "acked" -> acknowledged(outcomes, row, OutcomeColumn.Ending.ACKNOWLEDGED);
+            case "acked" -> acknowledged(outcomes, row, OutcomeColumn.OutcomeKind.ACKNOWLEDGED);
             case "acked-locally" -> {
-                acknowledged(outcomes, row, OutcomeColumn.Ending.ACKNOWLEDGED_LOCALLY);
-                outcomes.warned(row, fields.text(HistoryFields.Word.WHY));
+                acknowledged(outcomes, row, OutcomeColumn.OutcomeKind.ACKNOWLEDGED_LOCALLY);
+                outcomes.warned(row, fields.text(HistoryFields.FieldName.WHY));
             }
-            case "refused" -> outcomes.failed(row, OutcomeColumn.Ending.REFUSED, fields.text(HistoryFields.Word.WHY));
-            case "unknown" -> outcomes.failed(row, OutcomeColumn.Ending.UNKNOWN, fields.text(HistoryFields.Word.WHY));
+            case "refused" ->
+                outcomes.failed(row, OutcomeColumn.OutcomeKind.REFUSED, fields.text(HistoryFields.FieldName.WHY));
+            case "unknown" ->
+                outcomes.failed(row, OutcomeColumn.OutcomeKind.UNKNOWN, fields.text(HistoryFields.FieldName.WHY));
             default -> throw new IllegalArgumentException("no outcome is called " + outcome);
         }
     }
 
-    private void acknowledged(OutcomeColumn outcomes, int row, OutcomeColumn.Ending ending) {
+    private void acknowledged(OutcomeColumn outcomes, int row, OutcomeColumn.OutcomeKind ending) {
         outcomes.acknowledged(
                 row,
                 ending,
-                fields.optional(HistoryFields.Word.VALUE),
-                fields.name(HistoryFields.Word.MEMBER),
-                fields.number(HistoryFields.Word.EPOCH),
-                fields.number(HistoryFields.Word.POSITION));
+                fields.optional(HistoryFields.FieldName.VALUE),
+                fields.name(HistoryFields.FieldName.MEMBER),
+                fields.number(HistoryFields.FieldName.EPOCH),
+                fields.number(HistoryFields.FieldName.POSITION));
     }
 
     /** The row of a call is its number. A call whose line was cut off before it was sent leaves its row empty. */

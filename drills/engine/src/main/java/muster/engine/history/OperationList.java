@@ -118,7 +118,7 @@ public final class OperationList extends AbstractList<Operation> implements Rand
 
     /** True if the call was refused before its client stopped waiting: {@link Operation#outcome()}. */
     public boolean denied(int index) {
-        return table.outcome(row(index)) == OutcomeColumn.Ending.REFUSED;
+        return table.outcome(row(index)) == OutcomeColumn.OutcomeKind.REFUSED;
     }
 
     /** True if the store acknowledged the call, including late responses: {@link Operation#settled()}. */
@@ -128,17 +128,17 @@ public final class OperationList extends AbstractList<Operation> implements Rand
 
     /** True if the store acknowledged the call with the warning that its guarantee is weaker: {@link Outcome.AckedLocally}. */
     public boolean acknowledgedLocally(int index) {
-        return table.settled(row(index)) == OutcomeColumn.Ending.ACKNOWLEDGED_LOCALLY;
+        return table.settled(row(index)) == OutcomeColumn.OutcomeKind.ACKNOWLEDGED_LOCALLY;
     }
 
     /** True if the call was certainly not applied. */
     public boolean refused(int index) {
-        return table.settled(row(index)) == OutcomeColumn.Ending.REFUSED;
+        return table.settled(row(index)) == OutcomeColumn.OutcomeKind.REFUSED;
     }
 
     /** True if it is unknown whether the call was applied. */
     public boolean unknown(int index) {
-        return table.settled(row(index)) == OutcomeColumn.Ending.UNKNOWN;
+        return table.settled(row(index)) == OutcomeColumn.OutcomeKind.UNKNOWN;
     }
 
     /** True if a response arrived after the client had stopped waiting. */

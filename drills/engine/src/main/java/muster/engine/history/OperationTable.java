@@ -10,11 +10,11 @@ import java.util.Objects;
 final class OperationTable {
 
     /** The fields that many calls have in common. */
-    record Asked(int client, Operation.Kind kind, String endpoint) {}
+    record CallHeader(int client, Operation.Kind kind, String endpoint) {}
 
     private final TextDictionary texts;
-    private final List<Asked> common = new ArrayList<>();
-    private final Map<Asked, Integer> codes = new HashMap<>();
+    private final List<CallHeader> common = new ArrayList<>();
+    private final Map<CallHeader, Integer> codes = new HashMap<>();
 
     /** The index in {@link #common}, counted from 1; 0 for a row without a call. */
     private final IntColumn asked = new IntColumn();
@@ -64,7 +64,7 @@ final class OperationTable {
 
     /** The code of the fields that many calls have in common. */
     int common(int client, Operation.Kind kind, String endpoint) {
-        return codes.computeIfAbsent(new Asked(client, kind, endpoint), fresh -> {
+        return codes.computeIfAbsent(new CallHeader(client, kind, endpoint), fresh -> {
             common.add(fresh);
             return common.size();
         });
@@ -112,7 +112,7 @@ final class OperationTable {
         return asked.get(row) != 0;
     }
 
-    Asked asked(int row) {
+    CallHeader asked(int row) {
         return common.get(asked.get(row) - 1);
     }
 
@@ -151,11 +151,11 @@ final class OperationTable {
         return done.get(row);
     }
 
-    OutcomeColumn.Ending outcome(int row) {
+    OutcomeColumn.OutcomeKind outcome(int row) {
         return outcome.ending(row);
     }
 
-    OutcomeColumn.Ending settled(int row) {
+    OutcomeColumn.OutcomeKind settled(int row) {
         int answer = late.get(row);
         return answer == 0 ? outcome.ending(row) : lateOutcome.ending(answer - 1);
     }
@@ -185,15 +185,15 @@ final class OperationTable {
     long returnNanos(int row) {
         int answer = late.get(row);
         if (answer == 0) {
-            return outcome.ending(row) == OutcomeColumn.Ending.UNKNOWN ? Long.MAX_VALUE : done.get(row);
+            return outcome.ending(row) == OutcomeColumn.OutcomeKind.UNKNOWN ? Long.MAX_VALUE : done.get(row);
         }
-        return lateOutcome.ending(answer - 1) == OutcomeColumn.Ending.UNKNOWN
+        return lateOutcome.ending(answer - 1) == OutcomeColumn.OutcomeKind.UNKNOWN
                 ? Long.MAX_VALUE
                 : lateDone.get(answer - 1);
     }
 
     Operation get(int row) {
-        Asked shared = asked(row);
+        CallHeader shared = asked(row);
         int answer = late.get(row);
         return new Operation(
                 id(row),

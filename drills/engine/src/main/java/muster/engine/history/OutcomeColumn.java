@@ -10,16 +10,16 @@ import java.util.Objects;
 final class OutcomeColumn {
 
     /** The fields that many outcomes have in common: their kind, the member that answered, and its term or timeline. */
-    private record Head(Ending ending, String member, long epoch) {}
+    private record OutcomeHeader(OutcomeKind ending, String member, long epoch) {}
 
     /** The kinds of {@link Outcome}. */
-    enum Ending {
+    enum OutcomeKind {
         ACKNOWLEDGED,
         ACKNOWLEDGED_LOCALLY,
         REFUSED,
         UNKNOWN;
 
-        static Ending of(Outcome outcome) {
+        static OutcomeKind of(Outcome outcome) {
             return switch (outcome) {
                 case Outcome.Acked _ -> ACKNOWLEDGED;
                 case Outcome.AckedLocally _ -> ACKNOWLEDGED_LOCALLY;
@@ -34,13 +34,13 @@ final class OutcomeColumn {
     }
 
     private final TextDictionary texts;
-    private final List<Head> heads = new ArrayList<>();
-    private final Map<Head, Integer> codes = new HashMap<>();
+    private final List<OutcomeHeader> heads = new ArrayList<>();
+    private final Map<OutcomeHeader, Integer> codes = new HashMap<>();
     private final IntColumn head = new IntColumn();
     private final IntColumn text = new IntColumn();
     private final IntColumn warning = new IntColumn();
     private final LongColumn position = new LongColumn();
-    private Head latest = new Head(Ending.UNKNOWN, "", 0);
+    private OutcomeHeader latest = new OutcomeHeader(OutcomeKind.UNKNOWN, "", 0);
     private int latestCode = -1;
 
     OutcomeColumn(TextDictionary texts) {
@@ -51,26 +51,31 @@ final class OutcomeColumn {
         switch (outcome) {
             case Outcome.Acked(String value, LogPosition stamp) ->
                 acknowledged(
-                        row, Ending.ACKNOWLEDGED, texts.code(value), stamp.member(), stamp.epoch(), stamp.position());
+                        row,
+                        OutcomeKind.ACKNOWLEDGED,
+                        texts.code(value),
+                        stamp.member(),
+                        stamp.epoch(),
+                        stamp.position());
             case Outcome.AckedLocally(String value, LogPosition stamp, String why) -> {
                 acknowledged(
                         row,
-                        Ending.ACKNOWLEDGED_LOCALLY,
+                        OutcomeKind.ACKNOWLEDGED_LOCALLY,
                         texts.code(value),
                         stamp.member(),
                         stamp.epoch(),
                         stamp.position());
                 warning.set(row, texts.code(why));
             }
-            case Outcome.Refused(String why) -> failed(row, Ending.REFUSED, texts.code(why));
-            case Outcome.Unknown(String why) -> failed(row, Ending.UNKNOWN, texts.code(why));
+            case Outcome.Refused(String why) -> failed(row, OutcomeKind.REFUSED, texts.code(why));
+            case Outcome.Unknown(String why) -> failed(row, OutcomeKind.UNKNOWN, texts.code(why));
         }
     }
 
     /**
      * @param value the code of the value's text
      */
-    void acknowledged(int row, Ending ending, int value, String member, long epoch, long at) {
+    void acknowledged(int row, OutcomeKind ending, int value, String member, long epoch, long at) {
         head.set(row, head(ending, member, epoch));
         text.set(row, value);
         position.set(row, at);
@@ -79,7 +84,7 @@ final class OutcomeColumn {
     /**
      * @param why the code of the error's text
      */
-    void failed(int row, Ending ending, int why) {
+    void failed(int row, OutcomeKind ending, int why) {
         head.set(row, head(ending, "", 0));
         text.set(row, why);
     }
@@ -91,11 +96,11 @@ final class OutcomeColumn {
         warning.set(row, why);
     }
 
-    private int head(Ending ending, String member, long epoch) {
+    private int head(OutcomeKind ending, String member, long epoch) {
         if (latestCode >= 0 && latest.ending == ending && latest.epoch == epoch && latest.member.equals(member)) {
             return latestCode;
         }
-        latest = new Head(ending, member, epoch);
+        latest = new OutcomeHeader(ending, member, epoch);
         latestCode = codes.computeIfAbsent(latest, fresh -> {
             heads.add(fresh);
             return heads.size() - 1;
@@ -103,7 +108,7 @@ final class OutcomeColumn {
         return latestCode;
     }
 
-    Ending ending(int row) {
+    OutcomeKind ending(int row) {
         return heads.get(head.get(row)).ending();
     }
 
@@ -113,7 +118,7 @@ final class OutcomeColumn {
     }
 
     String member(int row) {
-        Head common = heads.get(head.get(row));
+        OutcomeHeader common = heads.get(head.get(row));
         if (!common.ending().acknowledged()) {
             throw new IllegalStateException("the call was not acknowledged");
         }
@@ -122,12 +127,12 @@ final class OutcomeColumn {
 
     /** The term or timeline of an acknowledgement without a warning; -1 for any other outcome. */
     long epoch(int row) {
-        Head common = heads.get(head.get(row));
-        return common.ending() == Ending.ACKNOWLEDGED ? common.epoch() : -1;
+        OutcomeHeader common = heads.get(head.get(row));
+        return common.ending() == OutcomeKind.ACKNOWLEDGED ? common.epoch() : -1;
     }
 
     Outcome get(int row) {
-        Head common = heads.get(head.get(row));
+        OutcomeHeader common = heads.get(head.get(row));
         int code = text.get(row);
         return switch (common.ending()) {
             case ACKNOWLEDGED -> new Outcome.Acked(texts.text(code), stamp(common, row));
@@ -139,7 +144,7 @@ final class OutcomeColumn {
         };
     }
 
-    private LogPosition stamp(Head common, int row) {
+    private LogPosition stamp(OutcomeHeader common, int row) {
         return new LogPosition(common.member(), common.epoch(), position.get(row));
     }
 }

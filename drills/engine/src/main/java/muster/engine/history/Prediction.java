@@ -160,7 +160,7 @@ public sealed interface Prediction {
                 "writes WILL stop until the recovery after %s, at most %s in all"
                         .formatted(seconds(until.held()), seconds(until.most()));
             case Promotion promotion ->
-                "no writes until the promotion, ordered after %s, and for at most %s from that order on"
+                "no writes until the promotion, requested after %s, and for at most %s after that request"
                         .formatted(
                                 seconds(promotion.ordered()),
                                 seconds(promotion.most().minus(promotion.ordered())));

@@ -74,7 +74,7 @@ public final class RecoveredWrites extends AbstractList<RecoveredWrite> implemen
         ops.set(size, op);
         moreCopies.set(size, Math.toIntExact(copies - 1));
         values.set(size, value ^ TextDictionary.numbered('v', op));
-        stamps.acknowledged(size, OutcomeColumn.Ending.ACKNOWLEDGED, TextDictionary.NONE, member, epoch, position);
+        stamps.acknowledged(size, OutcomeColumn.OutcomeKind.ACKNOWLEDGED, TextDictionary.NONE, member, epoch, position);
         size++;
         rows.set(Math.toIntExact(op), size);
     }

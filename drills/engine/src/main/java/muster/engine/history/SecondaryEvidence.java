@@ -45,18 +45,18 @@ final class SecondaryEvidence {
                     .formatted(folder.history(store).getFileName()));
         }
         List<JournalEntry> own = journal.stream()
-                .flatMap(entry -> Optional.ofNullable(concerning(store, entry.event())).stream()
+                .flatMap(entry -> Optional.ofNullable(forStore(store, entry.event())).stream()
                         .map(event -> new JournalEntry(entry.sequence(), entry.atNanos(), entry.wall(), event)))
                 .toList();
         return new Evidence(facts.ofSecondary(began), own, history.ops(), history.found(), samples, List.of());
     }
 
     /** Returns the event as it applies to one secondary store; null if it applies only to the primary store or to another secondary one. */
-    private static @Nullable Event concerning(String store, Event event) {
+    private static @Nullable Event forStore(String store, Event event) {
         return switch (event) {
             case Event.SecondaryReadBack back ->
                 back.store().equals(store)
-                        ? new Event.ReadBack(back.found(), "read back through the store's order, by id")
+                        ? new Event.ReadBack(back.found(), "read back by id, with linearizable reads")
                         : null;
             case Event.SecondaryRemoved removed ->
                 removed.store().equals(store) ? new Event.WorkloadRemoved(removed.keys(), removed.left()) : null;

@@ -162,7 +162,7 @@ public record StateFolder(Path path) {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of("directory-not-created", "cannot create the directory %s: %s", folder, e),
-                    Suggestion.of("make %s writable, or name another folder in MUSTER_STATE_HOME", path),
+                    Suggestion.of("make %s writable, or set MUSTER_STATE_HOME to another folder", path),
                     e);
         }
     }

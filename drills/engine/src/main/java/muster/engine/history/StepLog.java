@@ -103,7 +103,7 @@ public final class StepLog<L> implements AutoCloseable {
                             "%s cannot be written: %s; nothing was changed",
                             folder,
                             e.getMessage()),
-                    "make room there, or name another folder in MUSTER_STATE_HOME",
+                    "make room there, or set MUSTER_STATE_HOME to another folder",
                     e);
         }
     }

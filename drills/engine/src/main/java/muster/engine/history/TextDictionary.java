@@ -90,7 +90,7 @@ final class TextDictionary {
 
     /** Returns a number that is the same for two codes exactly if their texts are equal. */
     int identity(int code) {
-        if (!filed(code)) {
+        if (!isInFile(code)) {
             return code;
         }
         return firstFiled.computeIfAbsent(Objects.requireNonNull(text(code)), text -> code);
@@ -98,10 +98,10 @@ final class TextDictionary {
 
     /** True if two codes have equal texts, or both have none. */
     boolean same(int one, int other) {
-        return one == other || (filed(one) && filed(other) && Objects.equals(text(one), text(other)));
+        return one == other || (isInFile(one) && isInFile(other) && Objects.equals(text(one), text(other)));
     }
 
-    private static boolean filed(int code) {
+    private static boolean isInFile(int code) {
         return code > 0 && code % 2 == 0;
     }
 

@@ -13,7 +13,7 @@ final class ExitCode {
 
     private ExitCode() {}
 
-    static int of(Evidence evidence, List<Findings.Judged> verdicts, List<String> unrecovered) {
+    static int of(Evidence evidence, List<Findings.CheckResult> verdicts, List<String> unrecovered) {
         if (!unrecovered.isEmpty()) {
             return 4;
         }

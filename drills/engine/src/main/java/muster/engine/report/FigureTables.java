@@ -21,8 +21,8 @@ final class FigureTables {
 
     private static final int MOST_MISSING = 1_000;
 
-    static Findings.Accounts accounts(Evidence evidence, WriteAccounting accounts) {
-        return new Findings.Accounts(
+    static Findings.WriteCounts accounts(Evidence evidence, WriteAccounting accounts) {
+        return new Findings.WriteCounts(
                 accounts.attempted(),
                 accounts.acknowledged().size(),
                 accounts.acknowledgedLate().size(),
@@ -48,7 +48,7 @@ final class FigureTables {
         return IntStream.range(0, calls.size()).mapToObj(calls::id).toList();
     }
 
-    private static List<Findings.Missing> missing(WriteAccounting accounts) {
+    private static List<Findings.MissingWrite> missing(WriteAccounting accounts) {
         BitSet diverged = accounts.diverged().ids();
         return accounts.missing().stream()
                 .limit(MOST_MISSING)
@@ -56,9 +56,9 @@ final class FigureTables {
                 .toList();
     }
 
-    private static Findings.Missing missing(Operation op, String account) {
+    private static Findings.MissingWrite missing(Operation op, String account) {
         String acknowledgement = op.late() == null ? "acknowledged" : "acknowledged-late";
-        return new Findings.Missing(
+        return new Findings.MissingWrite(
                 op.id(),
                 account,
                 op.client(),
@@ -84,9 +84,9 @@ final class FigureTables {
                         .toList());
     }
 
-    static Findings.Instrument instrument(Evidence evidence) {
+    static Findings.Precision instrument(Evidence evidence) {
         List<Event.PausesMeasured> pauseMonitor = evidence.events(Event.PausesMeasured.class);
-        return new Findings.Instrument(
+        return new Findings.Precision(
                 evidence.worstStallNanos().orElse(-1L),
                 pauseMonitor.isEmpty() ? -1 : pauseMonitor.getFirst().p99Nanos(),
                 pauseMonitor.isEmpty() ? 0 : pauseMonitor.getFirst().samples(),
@@ -95,7 +95,7 @@ final class FigureTables {
                         .sum(),
                 writeSpacingNanos(evidence),
                 ProbeInterval.of(evidence).stream()
-                        .map(spacing -> new Findings.Spacing(
+                        .map(spacing -> new Findings.PollInterval(
                                 spacing.member(), spacing.count() < 2 ? -1 : spacing.medianNanos(), spacing.count()))
                         .toList(),
                 Stream.concat(evidence.facts().instrument().stream(), ownCost(evidence))

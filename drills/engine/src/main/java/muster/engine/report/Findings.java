@@ -44,20 +44,20 @@ public record Findings(
         long zeroNanos,
         long endNanos,
         @Nullable Interval fault,
-        List<Judged> verdicts,
+        List<CheckResult> verdicts,
         List<Phase> phases,
         List<Gap> gaps,
         @Nullable LongestCall longestCall,
-        Accounts accounts,
+        WriteCounts accounts,
         ElectionFindings elections,
         Comparison prediction,
-        Instrument instrument,
+        Precision instrument,
         List<Lane> lanes,
         List<Traffic> traffic,
         @Nullable MeasuredThroughput throughput,
         List<Round> rounds,
         @JsonProperty("beside") List<SecondaryFindings> secondary,
-        @JsonProperty("story") List<Moment> timeline,
+        @JsonProperty("story") List<TimelineEntry> timeline,
         @JsonProperty("unhealed") List<String> unrecovered,
         List<String> doubts) {
 
@@ -75,7 +75,7 @@ public record Findings(
      * @param witness the evidence of a violation, one line each
      * @param counts the detailed figures; null if {@code measured} has all of them
      */
-    public record Judged(
+    public record CheckResult(
             String check,
             String verdict,
             String measured,
@@ -154,7 +154,7 @@ public record Findings(
      * @param salvages the folders with the exported diverged writes
      * @param readBack false if the store was not read back; found, lost, diverged, resurrected and duplicated are then unknown
      */
-    public record Accounts(
+    public record WriteCounts(
             long attempted,
             long acknowledged,
             long acknowledgedLate,
@@ -168,7 +168,7 @@ public record Findings(
             long resurrected,
             long duplicated,
             List<Long> lostOps,
-            List<Missing> missing,
+            List<MissingWrite> missing,
             List<String> salvages,
             boolean readBack) {}
 
@@ -184,7 +184,7 @@ public record Findings(
      * @param key the key that it wrote
      * @param value the value that it wrote
      */
-    public record Missing(
+    public record MissingWrite(
             long op,
             String account,
             int client,
@@ -231,20 +231,20 @@ public record Findings(
      * @param viewSpacingNanos for each member, the median time between two status samples during the fault
      * @param lines a description of the clock, the connection timeouts and the back-off
      */
-    public record Instrument(
+    public record Precision(
             long worstStallNanos,
             long p99StallNanos,
             long samples,
             long shed,
             long writeSpacingNanos,
-            List<Spacing> viewSpacingNanos,
+            List<PollInterval> viewSpacingNanos,
             List<String> lines) {}
 
     /** How often one member was polled for its status. */
-    public record Spacing(String member, long medianNanos, long count) {}
+    public record PollInterval(String member, long medianNanos, long count) {}
 
     /** One member's role over time. */
-    public record Lane(String member, List<Stretch> stretches) {}
+    public record Lane(String member, List<RolePeriod> stretches) {}
 
     /**
      * A period in which a member's role did not change.
@@ -252,7 +252,7 @@ public record Findings(
      * @param state {@code leader}, {@code follower}, {@code learner}, {@code no-leader}, {@code dead} (refuses connections), {@code silent}
      *     (does not answer), {@code garbled}
      */
-    public record Stretch(long fromNanos, long toNanos, String state, long term) {}
+    public record RolePeriod(long fromNanos, long toNanos, String state, long term) {}
 
     /**
      * One of several promotions in a run.
@@ -292,7 +292,7 @@ public record Findings(
             Gap writes,
             List<Gap> each,
             List<Gap> answers,
-            Accounts accounts,
+            WriteCounts accounts,
             @Nullable Comparison prediction,
             ElectionFindings elections,
             String shares,
@@ -305,7 +305,7 @@ public record Findings(
      * @param of what it happened to: the name of a store, a member, a node or a pod
      * @param text what happened
      */
-    public record Moment(Interval at, String of, String text) {}
+    public record TimelineEntry(Interval at, String of, String text) {}
 
     /** The calls of one kind. */
     public record Traffic(

@@ -19,7 +19,7 @@ final class Headline {
 
     private Headline() {}
 
-    static String of(Evidence evidence, List<Findings.Judged> verdicts, Outage outage, WriteAccounting accounts) {
+    static String of(Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounts) {
         String main = main(evidence, verdicts, outage, accounts);
         Optional<String> cut = IncompleteRun.why(evidence);
         if (cut.isPresent()) {
@@ -27,13 +27,13 @@ final class Headline {
         }
         String undecided = verdicts.stream()
                 .filter(judged -> judged.verdict().equals("undecided"))
-                .map(Findings.Judged::check)
+                .map(Findings.CheckResult::check)
                 .collect(Collectors.joining(", "));
         return undecided.isEmpty() ? main : "%s Undecided: %s.".formatted(main, undecided);
     }
 
     private static String main(
-            Evidence evidence, List<Findings.Judged> verdicts, Outage outage, WriteAccounting accounts) {
+            Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounts) {
         if (!evidence.events(Event.FaultIneffective.class).isEmpty()) {
             return "The fault had no effect, so that nothing was rehearsed.";
         }
@@ -47,7 +47,7 @@ final class Headline {
                     : "No write was acknowledged: all of %s failed."
                             .formatted(Quantities.count(outage.writes(), "write"));
         }
-        Optional<Findings.Judged> inconsistent = verdicts.stream()
+        Optional<Findings.CheckResult> inconsistent = verdicts.stream()
                 .filter(judged -> judged.check().equals("linearizable")
                         && judged.verdict().equals("broken"))
                 .findFirst();
@@ -92,13 +92,13 @@ final class Headline {
      * Describes an outage with a promotion by the drill. The time before the promotion is the drill's own wait, and not time that the store
      * needed.
      */
-    private static String split(Outage outage, Gap gap, Promotions.Order order) {
+    private static String split(Outage outage, Gap gap, Promotions.PromotionStart order) {
         return "%s after the order to promote %s a write was acknowledged again; with the time before the order, %s passed without one"
                 .formatted(
                         Quantities.length(gap.window().toNanos() - order.atNanos()), order.member(), outage.length());
     }
 
-    private static String survival(Evidence evidence, List<Findings.Judged> verdicts, WriteAccounting accounts) {
+    private static String survival(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounts) {
         if (!accounts.readBack()) {
             return "whether every acknowledged write survived was not checked";
         }
@@ -107,7 +107,7 @@ final class Headline {
                 : missing(evidence, verdicts, accounts);
     }
 
-    private static String missing(Evidence evidence, List<Findings.Judged> verdicts, WriteAccounting accounts) {
+    private static String missing(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounts) {
         List<String> parts = new ArrayList<>();
         if (!accounts.diverged().isEmpty()) {
             parts.add("%s existed only on the losing side, salvaged to %s"
@@ -123,13 +123,13 @@ final class Headline {
             boolean restored = verdicts.stream()
                     .anyMatch(judged -> judged.check().equals("restored-to-snapshot")
                             && judged.verdict().equals("holds"));
-            parts.add(were(accounts.lost().size(), "acknowledged write")
+            parts.add(countWithVerb(accounts.lost().size(), "acknowledged write")
                     + (restored ? " thrown away by the restore" : " lost"));
         }
         return String.join("; ", parts);
     }
 
-    private static String were(long number, String what) {
+    private static String countWithVerb(long number, String what) {
         return "%s %s".formatted(Quantities.count(number, what), number == 1 ? "was" : "were");
     }
 

@@ -31,7 +31,8 @@ record InferredFault(Interval at, String text, long endNanos) {
         OperationList calls = all.sorted(all::sentNanos);
         return evidence.facts().members().stream()
                 .map(Member::name)
-                .flatMap(member -> Stream.concat(death(evidence, member).stream(), failure(calls, member).stream()))
+                .flatMap(
+                        member -> Stream.concat(inferCrash(evidence, member).stream(), failure(calls, member).stream()))
                 .min(Comparator.comparingLong(fault -> fault.at().toNanos()))
                 .map(first -> new InferredFault(first.at(), first.text(), recovered(evidence, calls, first)));
     }
@@ -41,7 +42,7 @@ record InferredFault(Interval at, String text, long endNanos) {
         return new Interval(at.fromNanos(), Math.max(at.fromNanos(), endNanos));
     }
 
-    private static Optional<InferredFault> death(Evidence evidence, String member) {
+    private static Optional<InferredFault> inferCrash(Evidence evidence, String member) {
         StatusSample last = null;
         for (StatusSample sample : evidence.statusSamples()) {
             if (!sample.member().equals(member)) {

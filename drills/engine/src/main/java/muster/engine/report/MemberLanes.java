@@ -26,8 +26,8 @@ final class MemberLanes {
                 .toList();
     }
 
-    private static List<Findings.Stretch> stretches(List<StatusSample> samples) {
-        List<Findings.Stretch> stretches = new ArrayList<>();
+    private static List<Findings.RolePeriod> stretches(List<StatusSample> samples) {
+        List<Findings.RolePeriod> stretches = new ArrayList<>();
         int first = 0;
         for (int i = 1; i <= samples.size(); i++) {
             StatusSample begin = samples.get(first);
@@ -37,7 +37,7 @@ final class MemberLanes {
             long to = i < samples.size()
                     ? samples.get(i).askedNanos()
                     : samples.get(i - 1).answeredNanos();
-            stretches.add(new Findings.Stretch(begin.askedNanos(), to, state(begin), term(begin)));
+            stretches.add(new Findings.RolePeriod(begin.askedNanos(), to, state(begin), term(begin)));
             first = i;
         }
         return stretches;

@@ -29,7 +29,7 @@ final class MergedTimeline {
 
     private final Evidence evidence;
     private final long zeroNanos;
-    private final List<Findings.Moment> moments = new ArrayList<>();
+    private final List<Findings.TimelineEntry> moments = new ArrayList<>();
 
     private MergedTimeline(Evidence evidence, long zeroNanos) {
         this.evidence = evidence;
@@ -37,7 +37,7 @@ final class MergedTimeline {
     }
 
     /** Returns the timeline; empty without secondary stores. */
-    static List<Findings.Moment> of(Evidence evidence, long zeroNanos) {
+    static List<Findings.TimelineEntry> of(Evidence evidence, long zeroNanos) {
         if (evidence.secondary().isEmpty()) {
             return List.of();
         }
@@ -165,6 +165,7 @@ final class MergedTimeline {
     }
 
     private void add(Interval at, String of, String text) {
-        moments.add(new Findings.Moment(new Interval(at.fromNanos() - zeroNanos, at.toNanos() - zeroNanos), of, text));
+        moments.add(new Findings.TimelineEntry(
+                new Interval(at.fromNanos() - zeroNanos, at.toNanos() - zeroNanos), of, text));
     }
 }

@@ -164,7 +164,7 @@ final class Phases {
             return;
         }
         Gap gap = outage.gap().get();
-        if (!ofTheFault(gap) || (!outage.noticeable() && !touched(gap))) {
+        if (!ofTheFault(gap) || (!outage.noticeable() && !hasFailedWrite(gap))) {
             notReached(name, "does not apply: writes continued");
             return;
         }
@@ -196,7 +196,7 @@ final class Phases {
     }
 
     /** True if a write failed within the gap. Then even a short gap counts as an interruption. */
-    private boolean touched(Gap gap) {
+    private boolean hasFailedWrite(Gap gap) {
         OperationList calls = evidence.calls();
         return IntStream.range(0, calls.size())
                 .anyMatch(index -> calls.mutates(index)

@@ -16,7 +16,7 @@ final class PredictionComparison {
             return new Findings.Comparison(prediction.describe(), "no write was acknowledged", "not measured");
         }
         Gap gap = outage.gap().get();
-        String fits = evidence.faultWindow().isEmpty() ? "not measured: nothing was broken" : fits(prediction, gap);
+        String fits = evidence.faultWindow().isEmpty() ? "not measured: no fault was injected" : fits(prediction, gap);
         return new Findings.Comparison(prediction.describe(), gap.describe(), fits);
     }
 

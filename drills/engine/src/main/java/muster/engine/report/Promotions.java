@@ -16,15 +16,15 @@ final class Promotions {
      * @param member the member to promote
      * @param atNanos when the promotion was started
      */
-    record Order(String member, long atNanos) {}
+    record PromotionStart(String member, long atNanos) {}
 
     /** Returns the first promotion after a given time. */
-    static Optional<Order> first(Evidence evidence, long afterNanos) {
+    static Optional<PromotionStart> first(Evidence evidence, long afterNanos) {
         return evidence.journal().stream()
                 .filter(entry -> entry.atNanos() >= afterNanos)
                 .filter(entry -> entry.event() instanceof Event.ActionStarted action
                         && action.action().equals("promote"))
-                .map(entry -> new Order(((Event.ActionStarted) entry.event()).member(), entry.atNanos()))
+                .map(entry -> new PromotionStart(((Event.ActionStarted) entry.event()).member(), entry.atNanos()))
                 .findFirst();
     }
 

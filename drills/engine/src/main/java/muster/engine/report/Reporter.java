@@ -40,7 +40,7 @@ public final class Reporter {
      *     not be written any more, or if Muster was killed and a later process recovered the faults
      */
     public static Report report(Drill drill, Evidence evidence, Set<Integer> closedFaults) {
-        List<Findings.Judged> verdicts =
+        List<Findings.CheckResult> verdicts =
                 checks(drill).stream().map(check -> judged(check, evidence)).toList();
         Optional<Interval> fault =
                 evidence.faultWindow().or(() -> InferredFault.of(evidence).map(InferredFault::window));
@@ -102,14 +102,14 @@ public final class Reporter {
         };
     }
 
-    private static Findings.Judged judged(Check check, Evidence evidence) {
+    private static Findings.CheckResult judged(Check check, Evidence evidence) {
         Verdict verdict = check.evaluate(evidence);
         List<String> witness = switch (verdict) {
             case Verdict.Holds holds -> List.of();
             case Verdict.Broken broken -> broken.witness();
             case Verdict.Undecided undecided -> List.of();
         };
-        return new Findings.Judged(
+        return new Findings.CheckResult(
                 check.id(),
                 verdict.id(),
                 verdict.measured(),

@@ -51,7 +51,7 @@ final class SecondaryResults {
     }
 
     /** Returns the leader at the time of the first fault; empty if none was known. */
-    private static Optional<String> led(Evidence secondary) {
+    private static Optional<String> leaderAtFirstFault(Evidence secondary) {
         long from = secondary.faultWindow().map(span -> span.fromNanos()).orElse(Long.MAX_VALUE);
         return LeaderTerms.of(secondary).terms().stream()
                 .filter(term -> term.fromNanos() <= from)
@@ -61,7 +61,7 @@ final class SecondaryResults {
 
     private static Findings.@Nullable Comparison comparison(Evidence secondary) {
         Timers timers = secondary.facts().timers();
-        Optional<String> led = led(secondary);
+        Optional<String> led = leaderAtFirstFault(secondary);
         if (timers == null || led.isEmpty()) {
             return null;
         }
@@ -77,9 +77,10 @@ final class SecondaryResults {
         }
         String leader = Terminology.of(secondary.facts().store()).leader();
         return hit.stream()
-                .map(member -> led(secondary).filter(member::equals).isPresent()
-                        ? "%s, which was the %s".formatted(member, leader)
-                        : "%s, not the %s".formatted(member, leader))
+                .map(member ->
+                        leaderAtFirstFault(secondary).filter(member::equals).isPresent()
+                                ? "%s, which was the %s".formatted(member, leader)
+                                : "%s, not the %s".formatted(member, leader))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -28,7 +28,7 @@ public final class ClusterHealth {
                 .map(StatusSample::member)
                 .collect(Collectors.joining(", "));
         if (!absent.isEmpty()) {
-            return Optional.of("%s%s does not answer".formatted(arithmetic(view), absent));
+            return Optional.of("%s%s does not answer".formatted(quorumPrefix(view), absent));
         }
         return switch (view.leadership()) {
             case LeadershipView.AgreedLeader agreed -> strays(view, agreed, terms);
@@ -61,14 +61,14 @@ public final class ClusterHealth {
                 ? Optional.empty()
                 : Optional.of("%s%s %s not follow the %s %s"
                         .formatted(
-                                arithmetic(view),
+                                quorumPrefix(view),
                                 String.join(", ", strays),
                                 strays.size() == 1 ? "does" : "do",
                                 terms.leader(),
                                 agreed.leader()));
     }
 
-    private static String arithmetic(LeadershipView view) {
+    private static String quorumPrefix(LeadershipView view) {
         return view.elects() ? view.quorum().describe() + ": " : "";
     }
 }

@@ -17,12 +17,12 @@ final class ClusterStatePoller implements AutoCloseable {
     private final ClusterStateSource stateSource;
     private final Journal journal;
     private final RunClock clock;
-    private final Map<String, Known> known = new TreeMap<>();
+    private final Map<String, LastState> known = new TreeMap<>();
     private @Nullable Thread thread;
     private volatile boolean closing;
 
     /** The last known state of an object, and when it was requested. */
-    private record Known(String state, long askedNanos) {}
+    private record LastState(String state, long askedNanos) {}
 
     ClusterStatePoller(ClusterStateSource stateSource, Journal journal, RunClock clock) {
         this.stateSource = stateSource;
@@ -61,7 +61,7 @@ final class ClusterStatePoller implements AutoCloseable {
     }
 
     private void take(String what, String state, long askedNanos) {
-        Known before = known.put(what, new Known(state, askedNanos));
+        LastState before = known.put(what, new LastState(state, askedNanos));
         if (before != null && !before.state().equals(state)) {
             Interval between = new Interval(before.askedNanos(), clock.getAsLong());
             journal.accept(new Event.ClusterStateChanged(what, before.state(), state, between));

@@ -68,7 +68,7 @@ public record HaltFlag(StateFolder state) {
     private UserException unwritable(IOException cause) {
         return new UserException(
                 ErrorMessage.of("file-not-written", "%s cannot be changed: %s", state.halted(), cause.getMessage()),
-                "make the folder writable, or name another one in MUSTER_STATE_HOME",
+                "make the folder writable, or set MUSTER_STATE_HOME to another one",
                 cause);
     }
 }

@@ -91,7 +91,7 @@ final class ManualFailoverEstimator {
         }
         if (promoted.isPresent()) {
             return new Planner.ImpactEstimate(
-                    "%spromotes a second primary beside %s: both WILL take writes, and those of one side do not stay%s"
+                    "%spromotes a second primary beside %s: both WILL take writes, and those of one side will be discarded%s"
                             .formatted(whole, primary, turn),
                     true,
                     new Prediction.Handover(PROMOTION));
@@ -109,7 +109,7 @@ final class ManualFailoverEstimator {
     private Planner.ImpactEstimate withoutPrimary(Step.Inject taking, String whole, String turn) {
         Optional<Duration> promoted = promotion(taking.steps());
         String takes = "%stakes the primary %s: writes WILL stop".formatted(whole, primary);
-        Duration dying = dying(taking.fault());
+        Duration dying = shutdownTime(taking.fault());
         if (promoted.isEmpty()) {
             return new Planner.ImpactEstimate(
                     "%s until it is back%s".formatted(takes, turn),
@@ -119,14 +119,14 @@ final class ManualFailoverEstimator {
         }
         Duration ordered = promoted.get();
         return new Planner.ImpactEstimate(
-                "%s until a standby is promoted, which this drill orders %.1f s after%s"
+                "%s until a standby is promoted, which this drill does %.1f s later%s"
                         .formatted(takes, ordered.toMillis() / 1000.0, turn),
                 true,
                 new Prediction.Promotion(ordered, ordered.plus(PROMOTION).plus(dying)));
     }
 
     /** Returns how long a server refuses writes before the fault is verified. */
-    private static Duration dying(Fault fault) {
+    private static Duration shutdownTime(Fault fault) {
         if (fault instanceof ProcessStop) {
             return SHUTDOWN;
         }

@@ -218,15 +218,15 @@ public final class Runner {
         return folder;
     }
 
-    private WorkloadRecord.Note note(String run, Store written, @Nullable String part) {
-        return new WorkloadRecord.Note(run, site.name(), site.instanceId(), written.name(), part);
+    private WorkloadRecord.KeyLocation note(String run, Store written, @Nullable String part) {
+        return new WorkloadRecord.KeyLocation(run, site.name(), site.instanceId(), written.name(), part);
     }
 
     /** The conditions of a run: its start time, the ledger, and the token of the site's lock. */
     private record Conditions(Instant began, Ledger ledger, String token) {}
 
     private RunFacts facts(RunRequest request, String name, Instant now, RunClock clock) throws InterruptedException {
-        LeadershipView view = StatusProbe.around(store, site.members(), clock.zeroNanos(), STATUS_DEADLINE);
+        LeadershipView view = StatusProbe.pollAll(store, site.members(), clock.zeroNanos(), STATUS_DEADLINE);
         String version = view.states().values().stream()
                 .map(StatusSample.MemberState::version)
                 .distinct()
@@ -361,7 +361,7 @@ public final class Runner {
                 recording.history().found(write);
             }
             recording.force();
-            recording.journal().accept(new Event.ReadBack(found.size(), "read back through the store's order, by id"));
+            recording.journal().accept(new Event.ReadBack(found.size(), "read back by id, with linearizable reads"));
             salvage(recording, began, found);
             Store.Removal removal = store.remove(recording.run(), limit);
             recording.removed().set(removal.left() == 0);
@@ -387,7 +387,7 @@ public final class Runner {
         return left.isEmpty()
                 ? new UserException(
                         ErrorMessage.of("drill-aborted", "%s; all faults are recovered", problem),
-                        "free space there, or name another folder in MUSTER_STATE_HOME",
+                        "free space there, or set MUSTER_STATE_HOME to another folder",
                         cause)
                 : UserException.unrecovered(
                         ErrorMessage.of("recovery-not-verified", "%s; the recovery is not verified: %s", problem, left),

@@ -71,7 +71,7 @@ final class SecondaryWorkload implements AutoCloseable {
      */
     void prepare(Duration limit) throws InterruptedException {
         store().prepare(run, limit);
-        LeadershipView view = StatusProbe.around(store(), secondary.members(), clock.zeroNanos(), DEADLINE);
+        LeadershipView view = StatusProbe.pollAll(store(), secondary.members(), clock.zeroNanos(), DEADLINE);
         ClusterHealth.problem(view, Terminology.of(store().name())).ifPresent(problem -> {
             throw new ClusterException(ErrorMessage.of(
                     "secondary-store-failed", "%s, which this drill also observes: %s", store().name(), problem));

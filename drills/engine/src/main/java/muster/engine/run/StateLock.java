@@ -39,7 +39,7 @@ public final class StateLock implements AutoCloseable {
                 throw new UserException(
                         ErrorMessage.of(
                                 "another-drill-runs", "another drill runs from %s: %s", state.path(), holder(state)),
-                        "wait for its end, or stop it: muster halt \"why\"");
+                        "wait until it ends, or stop it: muster halt \"why\"");
             }
             StateLock lock = taken.get();
             lock.note(who);
@@ -47,7 +47,7 @@ public final class StateLock implements AutoCloseable {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of("state-not-locked", "%s cannot be locked: %s", state.drillLock(), e.getMessage()),
-                    "make it writable, or name another folder in MUSTER_STATE_HOME",
+                    "make it writable, or set MUSTER_STATE_HOME to another folder",
                     e);
         }
     }

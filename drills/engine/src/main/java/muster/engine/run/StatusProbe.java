@@ -23,7 +23,7 @@ public final class StatusProbe {
      * @param deadline the timeout of each request
      * @throws InterruptedException if this thread is interrupted
      */
-    public static LeadershipView around(Store store, List<Member> members, long zeroNanos, Duration deadline)
+    public static LeadershipView pollAll(Store store, List<Member> members, long zeroNanos, Duration deadline)
             throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<StatusSample>> asked = new ArrayList<>();

@@ -38,7 +38,7 @@ final class StepRunner {
     private static final Duration LONG_RUN_HEALTHY_WITHIN = Duration.ofMinutes(1);
 
     /** Throws if the evidence can no longer be written, so that the drill stops. */
-    interface Alarm {
+    interface RecordingCheck {
         void check() throws IOException;
     }
 
@@ -46,7 +46,7 @@ final class StepRunner {
     private final LiveStats liveStats;
     private final BooleanSupplier warm;
     private final BooleanSupplier finished;
-    private final Alarm alarm;
+    private final RecordingCheck alarm;
     private final ActionRunner actionRunner;
     private final Deque<Member> hit = new ArrayDeque<>();
     private final Terminology terms;
@@ -63,7 +63,7 @@ final class StepRunner {
             LiveStats liveStats,
             BooleanSupplier warm,
             BooleanSupplier finished,
-            Alarm alarm) {
+            RecordingCheck alarm) {
         this.terms = terms;
         this.warm = warm;
         this.finished = finished;
@@ -137,7 +137,7 @@ final class StepRunner {
         note(new Event.StepEnded(
                 place,
                 "%d writes, %d reads, %d failed".formatted(wrote, read, calls.failed()),
-                calls.steady() || !hit.isEmpty() ? null : "not steady, though nothing is broken"));
+                calls.steady() || !hit.isEmpty() ? null : "not steady, although no fault is active"));
     }
 
     private void inject(String place, Step.Inject inject) throws InterruptedException {

@@ -28,9 +28,9 @@ public final class WorkloadRecord implements AutoCloseable {
 
     private final Path file;
     private final RandomAccessFile open;
-    private final Note note;
+    private final KeyLocation note;
 
-    private WorkloadRecord(Path file, RandomAccessFile open, Note note) {
+    private WorkloadRecord(Path file, RandomAccessFile open, KeyLocation note) {
         this.file = file;
         this.open = open;
         this.note = note;
@@ -45,7 +45,7 @@ public final class WorkloadRecord implements AutoCloseable {
      * @param store the store's name
      * @param part the group of servers within the site, as {@link muster.engine.cluster.Site#group}; null if the site has only one group
      */
-    public record Note(
+    public record KeyLocation(
             String run,
             String site,
             @JsonProperty("incarnation") String instanceId,
@@ -57,7 +57,7 @@ public final class WorkloadRecord implements AutoCloseable {
      *
      * @throws UserException if it cannot be written; the run must not write any keys then
      */
-    static WorkloadRecord begin(StateFolder state, Note note) {
+    static WorkloadRecord begin(StateFolder state, KeyLocation note) {
         Path file = state.workloads().resolve("%s.%s.json".formatted(note.run().replace('/', '@'), note.store()));
         try {
             Files.createDirectories(state.workloads());
@@ -105,7 +105,7 @@ public final class WorkloadRecord implements AutoCloseable {
     }
 
     /** The location of the keys. */
-    public Note note() {
+    public KeyLocation note() {
         return note;
     }
 
@@ -143,7 +143,7 @@ public final class WorkloadRecord implements AutoCloseable {
                 Files.deleteIfExists(file);
                 return Optional.empty();
             }
-            Note note = Codec.read(Note.class, text.strip());
+            KeyLocation note = Codec.read(KeyLocation.class, text.strip());
             taken = true;
             return Optional.of(new WorkloadRecord(file, open, note));
         } catch (IllegalArgumentException e) {

@@ -19,28 +19,11 @@
 #   sh guard.sh FOLDER halt WHY                     recovers all armed faults at once and refuses new ones
 #   sh guard.sh FOLDER resume                       allows drills again after halt
 #
-# TIMER is a script of the site that manages the recovery timer. Its arguments are a command and the fault's id. "set" takes centiseconds as a
-# third argument and schedules watch for that time; it returns at once, and the timer outlives the caller. "shows" exits with 0 if the timer is
-# set, and prints it. "ring" makes watch check the deadline again now. "clear" removes the timer.
-#
-# Exits with 75 if a request is refused and with 77 if drills are halted; the reason is on standard error.
-#
-# Recovery works even if the node's disk has no free inode or block, or is read-only. acquire and arm create every file that is needed later.
-# After that, a state changes by deleting a file, and text overwrites what arm wrote. If even that fails, recovery continues.
-#
-# All versions of Muster on a node share these files and call each other's timers, so the names of the files and of the timer's commands are fixed:
-#
-#   harms/FAULT/armed       arming completed
-#   harms/FAULT/injectable  no recovery has started yet
-#   harms/FAULT/unhealed    the node has not recovered automatically
-#   harms/FAULT/outcome     result of the last automatic recovery attempt
-#   used                    every fault that was ever armed or recovered here: none of them can be armed again
-#   halted                  why drills are halted; blank if they are not
+# Exits with 75 if a request is refused and with 77 if drills are halted. ADR 0005 describes TIMER and the files in FOLDER, whose names are fixed.
 set -eu
 export LC_ALL=C
 umask 077
-here=$1
-verb=$2
+here=$1 verb=$2
 shift 2
 read -r boot </proc/sys/kernel/random/boot_id
 not_armed='nothing is open: it is not armed here'
@@ -62,7 +45,7 @@ put() {
     mv "$1.new" "$1"
 }
 
-# reserve FILE: creates a blank file with room for the text that write_over writes later.
+# reserve FILE: creates a blank file with room for the text of write_over. Recovery must work on a full disk, so it creates no file.
 reserve() {
     [ -s "$1" ] || printf '%1000s\n' '' >"$1"
 }

@@ -179,7 +179,7 @@ class ReplicaChecksTest {
                 new BankInvariant(),
                 ended(new HistoryBuilder().transfer("a0>a1:5", 0)),
                 "Only 0 snapshots were answered");
-        undecided(new BankInvariant(), ended(bank("a0:7")), "Call 12 was answered with no list of balances");
+        undecided(new BankInvariant(), ended(bank("a0:7")), "Call 12 did not return a list of balances");
         HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 10; i++) {
             told.snapshot(null, i * 10L);
@@ -201,7 +201,7 @@ class ReplicaChecksTest {
         Evidence whole = of(elements()).readBack(500, 0, 1, 2).ended(600).build();
         holds(new ElementsPersist(), whole, "2 elements, 0 lost, 0 vanished, 0 duplicated");
         assertThat(new ElementsPersist().counts(whole).map(CheckFigures::rows).orElseThrow())
-                .contains(CheckFigures.row("recovered: never answered, and there", "1"));
+                .contains(CheckFigures.row("recovered: not acknowledged, but stored", "1"));
         broken(
                 new ElementsPersist(),
                 of(elements()).readBack(500, 0).ended(600).build(),

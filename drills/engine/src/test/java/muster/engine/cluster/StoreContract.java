@@ -112,7 +112,7 @@ public abstract class StoreContract {
         acked(call(member, Operation.Kind.WRITE, "k0", "v2", null));
         assertThat(acked(call(member, Operation.Kind.COMPARE_AND_SET, "k0", "v3", "v1"))
                         .value())
-                .as("another value stands there, and is told")
+                .as("the current value is returned")
                 .isEqualTo("v2");
         assertThat(acked(call(member, Operation.Kind.COMPARE_AND_SET, "k0", "v4", "v2"))
                         .value())

@@ -57,7 +57,7 @@ class IncidentTest {
 
         assertThat(result.diagnosis()).isEqualTo(Duration.ofMinutes(3));
         assertThat(result.moments())
-                .extracting(PracticeResult.Moment::at)
+                .extracting(PracticeResult.DebriefLine::at)
                 .isSorted()
                 .hasSize(3);
     }

@@ -246,7 +246,7 @@ class InjectionTest {
         AtomicBoolean holds = new AtomicBoolean(true);
         NodeFault ordered = ordered(kill(site), new ManagerRequest() {
             @Override
-            public String give() {
+            public String send() {
                 given.addAll(site.asked());
                 return "ordered";
             }
@@ -276,7 +276,7 @@ class InjectionTest {
         ScriptedSite site = ScriptedSite.working(3);
         NodeFault ordered = ordered(kill(site), new ManagerRequest() {
             @Override
-            public String give() {
+            public String send() {
                 throw new ClusterException(ErrorMessage.of("test", "not at rest"));
             }
 

@@ -39,12 +39,12 @@ class LockRecordTest {
         try (SiteLock other = SiteLock.take(site, "a drill", held("theirs"))) {
             assertThat(other.renew(Thread::startVirtualThread)).isEmpty();
             assertThatThrownBy(() -> SiteLock.take(site, "another", held)).isInstanceOf(UserException.class);
-            assertThat(held.noted()).as("after a refusal").isFalse();
+            assertThat(held.exists()).as("after a refusal").isFalse();
         }
         SiteLock lock = SiteLock.take(site, "a drill", held);
-        assertThat(held.noted()).isTrue();
+        assertThat(held.exists()).isTrue();
         lock.close();
-        assertThat(held.noted()).isFalse();
+        assertThat(held.exists()).isFalse();
         assertThat(held.release(site)).isEmpty();
     }
 
@@ -64,10 +64,10 @@ class LockRecordTest {
     @Test
     void lockOnReplacedSite_isForgotten() throws InterruptedException {
         LockRecord held = held("ours");
-        held.note(new LockRecord.Note("lab", "an earlier one", "a token", "a drill"));
+        held.note(new LockRecord.Holder("lab", "an earlier one", "a token", "a drill"));
 
         assertThat(held.release(site)).isEmpty();
-        assertThat(held.noted()).isFalse();
+        assertThat(held.exists()).isFalse();
     }
 
     @Test

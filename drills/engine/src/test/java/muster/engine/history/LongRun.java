@@ -58,7 +58,7 @@ public record LongRun(int seconds, int rate) {
                         new Event.RedundancyReached(
                                 new Interval((killed + 2_990) * MILLI, (killed + 3_000) * MILLI), "3 of 3 voters"))
                 .stalled(3)
-                .event(end + 10, new Event.ReadBack(0, "read back through the store's order, by id"))
+                .event(end + 10, new Event.ReadBack(0, "read back by id, with linearizable reads"))
                 .event(end + 20, new Event.WorkloadRemoved(KEYS, 0))
                 .ended(end + 30)
                 .build();

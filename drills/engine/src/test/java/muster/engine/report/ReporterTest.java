@@ -89,7 +89,7 @@ class ReporterTest {
         assertThat(findings.sentence())
                 .isEqualTo("For 1.05 s nothing could be written; every acknowledged write survived.");
         assertThat(findings.verdicts())
-                .extracting(Findings.Judged::check)
+                .extracting(Findings.CheckResult::check)
                 .containsExactly(
                         "write-gap",
                         "lost-writes",
@@ -97,13 +97,15 @@ class ReporterTest {
                         "elections",
                         "fault-effective",
                         "redundancy-returns");
-        assertThat(findings.verdicts()).extracting(Findings.Judged::verdict).containsOnly("holds");
+        assertThat(findings.verdicts())
+                .extracting(Findings.CheckResult::verdict)
+                .containsOnly("holds");
         assertThat(findings.prediction().fits()).isEqualTo("within one round");
         assertThat(findings.elections().leaders())
                 .extracting(Findings.LeaderPeriod::leader)
                 .containsExactly("m2", "m3");
         assertThat(findings.lanes().get(1).stretches())
-                .extracting(Findings.Stretch::state)
+                .extracting(Findings.RolePeriod::state)
                 .containsExactly("leader", "dead", "no-leader", "follower");
         assertThat(findings.accounts().unknownApplied()).isPositive();
         assertThat(findings.traffic())

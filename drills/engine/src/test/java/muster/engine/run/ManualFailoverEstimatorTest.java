@@ -46,7 +46,7 @@ class ManualFailoverEstimatorTest {
         assertThat(verdict.arithmetic())
                 .isEqualTo(
                         "2 servers, no automatic failover; this takes the primary p1: writes WILL stop until a standby is"
-                                + " promoted, which this drill orders 3.0 s after");
+                                + " promoted, which this drill does 3.0 s later");
     }
 
     @Test

@@ -80,7 +80,7 @@ final class Rehearsal {
 
     RunRequest request(ScriptedSite site, Drill drill) throws InterruptedException {
         Plan plan = new Planner(site)
-                .plan(drill, StatusProbe.around(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
+                .plan(drill, StatusProbe.pollAll(store, site.members(), System.nanoTime(), Duration.ofSeconds(1)));
         return new RunRequest(drill, "title: x\n", plan, "muster run leader-kill", "test");
     }
 
@@ -97,7 +97,7 @@ final class Rehearsal {
     /** A run's files, its evidence and the findings. */
     record Judged(RunFolder folder, Evidence evidence, Findings findings) {
 
-        Findings.Judged by(String check) {
+        Findings.CheckResult by(String check) {
             return findings.verdicts().stream()
                     .filter(verdict -> verdict.check().equals(check))
                     .findFirst()

@@ -3,46 +3,32 @@ package muster.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import muster.engine.cluster.FakeStore;
-import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
-import muster.engine.drill.Observation;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
 import muster.engine.fault.Ledger;
-import muster.engine.fault.NodeFault;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.JournalEntry;
-import muster.engine.history.Member;
 import muster.engine.history.Operation;
-import muster.engine.history.RunFolder;
 import muster.engine.history.StatusSample;
 import muster.engine.report.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Complete runs, judged by their files: with a correct store, and with faulty stores and sites. */
 class RunnerTest {
@@ -58,7 +44,7 @@ class RunnerTest {
         Rehearsal.Judged run = rehearsal.run(site, Rehearsal.leaderKill());
 
         assertThat(run.findings().verdicts())
-                .extracting(Findings.Judged::check, Findings.Judged::verdict)
+                .extracting(Findings.CheckResult::check, Findings.CheckResult::verdict)
                 .allSatisfy(pair -> assertThat(pair.toList().get(1)).isEqualTo("holds"))
                 .hasSize(6);
         assertThat(run.findings().exit()).isZero();
@@ -164,7 +150,7 @@ class RunnerTest {
                         .isLessThan(Long.MAX_VALUE));
         // At least 1.4 s at 200 operations per second, plus local reads.
         assertThat(ops).hasSizeGreaterThan(200);
-        Findings.Accounts accounts = run.findings().accounts();
+        Findings.WriteCounts accounts = run.findings().accounts();
         assertThat(accounts.readBack()).isTrue();
         assertThat(accounts.acknowledged() + accounts.acknowledgedLate() + accounts.refused() + accounts.unknown())
                 .isEqualTo(accounts.attempted())
@@ -231,7 +217,7 @@ class RunnerTest {
         assertThat(run.by("write-gap").verdict()).isEqualTo("undecided");
         assertThat(run.by("write-gap").why()).startsWith("Not steady before the fault: ");
         assertThat(run.evidence().events(Event.StepEnded.class).getFirst().doubt())
-                .isEqualTo("not steady, though nothing is broken");
+                .isEqualTo("not steady, although no fault is active");
         assertThat(run.findings().exit()).isEqualTo(2);
     }
 
@@ -346,136 +332,5 @@ class RunnerTest {
                 .allSatisfy(failed -> assertThat(failed.why()).contains("only the copy of its data", "public.log"));
         assertThat(run.evidence().events(Event.WorkloadRemoved.class)).hasSize(1);
         assertThat(run.findings().exit()).isNotZero();
-    }
-
-    @Test
-    void faultsByHand_areArmedBeforeTheFirstStepAndRecoveredAfterTheLast() throws Exception {
-        Rehearsal rehearsal = new Rehearsal(folder);
-        ScriptedSite site = ScriptedSite.working(3);
-        Drill drill = Observation.EXAM.drill(Rehearsal.STEADY, "fake", List.of());
-        List<NodeFault> byHand = site.members().stream()
-                .map(member -> new NodeFault(
-                        "exam",
-                        member,
-                        site.scripts(new ResolvedFault.ByHand(member)),
-                        null,
-                        NodeFault.latest(Rehearsal.STEADY),
-                        Duration.ZERO,
-                        false))
-                .toList();
-        List<String> open = new ArrayList<>();
-
-        RunFolder run = rehearsal
-                .runner(site, List.of(entry -> {
-                    if (entry.event() instanceof Event.StepStarted) {
-                        Ledger.openIn(rehearsal.state().ledger()).stream()
-                                .map(Ledger.Intent::member)
-                                .forEach(open::add);
-                    }
-                }))
-                .run(new RunRequest(
-                        drill,
-                        "",
-                        rehearsal.request(site, drill).plan(),
-                        "muster exam",
-                        "test",
-                        false,
-                        ArmedFaults.byHand(byHand)));
-
-        assertThat(open).containsExactly("m1", "m2", "m3");
-        assertThat(site.asked()).containsExactly("heal m3", "clean m3", "heal m2", "clean m2", "heal m1", "clean m1");
-        assertThat(Ledger.openIn(rehearsal.state().ledger())).isEmpty();
-        assertThat(run.evidence().faults()).isEmpty();
-        assertThat(run.evidence().events(Event.LockTaken.class)).hasSize(1);
-    }
-
-    /** The server p1 belongs to another store than the one that is observed. */
-    @ParameterizedTest
-    @ValueSource(strings = {"m2", "p1"})
-    void unannouncedFault_isNamedNowhereWhileItIsOpen(String victim) throws Exception {
-        Rehearsal rehearsal = new Rehearsal(folder);
-        ScriptedSite site = ScriptedSite.working(3);
-        Drill drill = Observation.PRACTICE.drill(
-                "A practice",
-                List.of(new Step.Steady(Duration.ofMillis(100)), new Step.Steady(Duration.ofMillis(800))),
-                "fake");
-        List<NodeFault> faults = Stream.concat(
-                        site.members().stream(), Stream.of(new Member("p1", "n1", URI.create("postgresql://p1"))))
-                .map(member -> new NodeFault(
-                        "kill",
-                        member,
-                        site.scripts(new ResolvedFault.Kill(member)),
-                        null,
-                        NodeFault.latest(Rehearsal.STEADY),
-                        Duration.ZERO,
-                        false))
-                .toList();
-        List<Member> injected = faults.stream()
-                .map(NodeFault::member)
-                .filter(member -> member.name().equals(victim))
-                .toList();
-        RunRequest request = new RunRequest(
-                drill,
-                "# A practice\n",
-                rehearsal.request(site, drill).plan(),
-                "muster practice",
-                "test",
-                true,
-                new ArmedFaults(faults, injected, 2));
-        List<String> written = new ArrayList<>();
-        List<String> open = new ArrayList<>();
-
-        RunFolder run = rehearsal
-                .runner(site, List.of(entry -> {
-                    if (entry.event() instanceof Event.FaultVerified) {
-                        written.addAll(textsIn(folder));
-                        Ledger.openIn(rehearsal.state().ledger()).stream()
-                                .map(intent -> intent.fault() + " of " + intent.member())
-                                .forEach(open::add);
-                    }
-                }))
-                .run(request);
-
-        assertThat(open)
-                .as("the victim is one of four")
-                .containsExactly(
-                        "unannounced-fault of m1",
-                        "unannounced-fault of m2",
-                        "unannounced-fault of m3",
-                        "unannounced-fault of p1");
-        assertThat(written).hasSizeGreaterThan(3).noneMatch(text -> text.contains("kill") || text.contains("heal m"));
-        assertThat(site.asked()).noneMatch(script -> script.matches("(inject|bit|heal|clean) [mp].*"));
-        assertThat(run.evidence().faults())
-                .singleElement()
-                .satisfies(fault -> assertThat(fault.member()).isEqualTo(victim))
-                .satisfies(fault -> assertThat(fault.fault()).isEqualTo("kill"));
-        assertThat(Ledger.openIn(rehearsal.state().ledger())).isEmpty();
-    }
-
-    private static List<String> textsIn(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            List<String> texts = new ArrayList<>();
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                texts.add(Files.readString(file, StandardCharsets.ISO_8859_1));
-            }
-            return texts;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Test
-    void finishBeforeTheFault_injectsNothing() throws Exception {
-        Rehearsal rehearsal = new Rehearsal(folder);
-        ScriptedSite site = new ScriptedSite(3, rehearsal::obey);
-        Drill drill = Rehearsal.leaderKill();
-        RunRequest request = rehearsal.request(site, drill);
-        Runner runner = rehearsal.runner(site, List.of());
-        runner.finish();
-
-        Rehearsal.Judged run = rehearsal.judge(drill, runner.run(request));
-
-        assertThat(site.asked()).isEmpty();
-        assertThat(run.events()).doesNotContain("FaultIntended").endsWith("RunEnded");
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Later runs can find the test data that a run left behind. The data is not listed while its run is active. */
 class WorkloadRecordTest {
 
-    private static final WorkloadRecord.Note NOTE =
-            new WorkloadRecord.Note("etcd-leader-kill/now", "home", "abc", "etcd", "db/pg");
+    private static final WorkloadRecord.KeyLocation NOTE =
+            new WorkloadRecord.KeyLocation("etcd-leader-kill/now", "home", "abc", "etcd", "db/pg");
 
     @TempDir
     Path folder;

@@ -55,7 +55,7 @@ final class AgentExec implements AutoCloseable {
                 .redirectingInput()
                 .writingOutput(out)
                 .writingError(err)
-                .usingListener(new Ending())
+                .usingListener(new CloseListener())
                 .exec(COMMAND);
     }
 
@@ -72,7 +72,7 @@ final class AgentExec implements AutoCloseable {
      * Waits for the close of the connection, because only then the output is complete. The exit status may arrive
      * earlier.
      */
-    private final class Ending implements ExecListener {
+    private final class CloseListener implements ExecListener {
 
         @Override
         public void onFailure(Throwable failure, Response response) {

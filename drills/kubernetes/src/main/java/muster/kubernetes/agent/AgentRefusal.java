@@ -43,7 +43,7 @@ final class AgentRefusal {
                                 "api-server-rejects-credentials",
                                 "the API server %s rejects these credentials",
                                 server),
-                        "take a fresh kubeconfig from a server, or log in again",
+                        "copy a new kubeconfig from a server, or log in again",
                         error);
             case FORBIDDEN ->
                 throw new UserException(
@@ -52,7 +52,7 @@ final class AgentRefusal {
                                 "%s: these credentials may not run commands in the node agents of the namespace %s",
                                 node,
                                 AgentPods.NAMESPACE),
-                        "act as muster-drill (kubectl apply -k k8s-manifests/roles), or enter by --ssh",
+                        "act as muster-drill (kubectl apply -k k8s-manifests/roles), or use --ssh",
                         error);
             case 0, -1 ->
                 new ClusterException(

@@ -85,7 +85,7 @@ final class ApiFailover {
     }
 
     /** Waits briefly, and then returns whether the deadline has not expired yet. */
-    boolean again() throws InterruptedException {
+    boolean awaitRetry() throws InterruptedException {
         pause();
         return System.nanoTime() < untilNanos;
     }
@@ -100,7 +100,7 @@ final class ApiFailover {
                     ErrorMessage.of(
                             "api-server-forbids", "these credentials may not: %s", ApiResponse.message(reply.text())),
                     Suggestion.of(
-                            "grant what k8s-manifests/ gives to drills, or use other credentials (%s %s)",
+                            "grant the permissions of k8s-manifests/roles, or use other credentials (%s %s)",
                             request.method(), request.path()));
         }
     }

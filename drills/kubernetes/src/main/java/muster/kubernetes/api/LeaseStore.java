@@ -55,7 +55,7 @@ public final class LeaseStore implements Store {
     public List<String> instrument() {
         List<String> lines = new ArrayList<>(api.instrument().subList(0, 2));
         lines.add(work.write());
-        lines.add("it is asked for after %d ms, then at growing intervals, every %d ms at last"
+        lines.add("it is polled after %d ms, then at growing intervals of up to %d ms"
                 .formatted(LeasedWorkClient.FIRST.toMillis(), LeasedWorkClient.LAST.toMillis()));
         lines.add("view: the lease %s by each API server's watch cache, and the server's etcd member"
                 .formatted(work.lease()));

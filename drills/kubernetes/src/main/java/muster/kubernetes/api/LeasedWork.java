@@ -15,7 +15,7 @@ public enum LeasedWork {
             "kube-scheduler",
             "/api/v1",
             "pods",
-            "a write makes a pod, and is acknowledged when the same API server says that it is bound to a node") {
+            "a write creates a pod, and is acknowledged when the same API server says that it is bound to a node") {
         @Override
         ObjectNode manifest(String run, Call call) {
             return Manifests.unscheduled(run, call);
@@ -33,7 +33,7 @@ public enum LeasedWork {
             "kube-controller-manager",
             "/apis/apps/v1",
             "replicasets",
-            "a write makes a ReplicaSet of no pods, and is acknowledged when the same API server says that its controller observed it") {
+            "a write creates an empty ReplicaSet, and is acknowledged when the same API server says that its controller observed it") {
         @Override
         ObjectNode manifest(String run, Call call) {
             return Manifests.uncontrolled(run, call);

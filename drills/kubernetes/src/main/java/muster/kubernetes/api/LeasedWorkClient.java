@@ -65,7 +65,7 @@ final class LeasedWorkClient implements Client {
                         new Outcome.Refused("not sent: the work of an object is done once; use kind insert"));
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: %s keeps no accounts".formatted(work.store())));
+                        new Outcome.Refused("not sent: %s does not support the bank workload".formatted(work.store())));
         };
     }
 
@@ -87,7 +87,7 @@ final class LeasedWorkClient implements Client {
             var _ = timer.schedule(
                     () -> ask(call, outcome, pause, untilNanos), pause.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            outcome.complete(new Outcome.Unknown("made, and not waited for: its store was closed"));
+            outcome.complete(new Outcome.Unknown("created, but not awaited: its store was closed"));
         }
     }
 
@@ -95,7 +95,7 @@ final class LeasedWorkClient implements Client {
     private void ask(Call call, CompletableFuture<Outcome> outcome, Duration pause, long untilNanos) {
         if (inFlight.closed() || System.nanoTime() > untilNanos) {
             outcome.complete(
-                    new Outcome.Unknown("made, and its work not done within %d s".formatted(GIVE_UP.toSeconds())));
+                    new Outcome.Unknown("created, but not processed within %d s".formatted(GIVE_UP.toSeconds())));
             return;
         }
         var _ = access.send(ApiRequests.Request.get(path(call) + "?resourceVersion=0"), ANSWER)

@@ -44,7 +44,8 @@ final class PodClient implements Client {
         return switch (call.kind()) {
             case LOCAL_READ -> inFlight.send(this::ask);
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
-                CompletableFuture.completedFuture(new Outcome.Refused("not sent: k3s-pods keeps no accounts"));
+                CompletableFuture.completedFuture(
+                        new Outcome.Refused("not sent: k3s-pods does not support the bank workload"));
             case READ, WRITE, COMPARE_AND_SET, INSERT -> api.send(call);
         };
     }

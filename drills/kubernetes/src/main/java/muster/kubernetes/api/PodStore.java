@@ -175,7 +175,7 @@ public final class PodStore implements Store {
             if (silent.isEmpty()) {
                 return;
             }
-        } while (any.again());
+        } while (any.awaitRetry());
         throw new ClusterException(ErrorMessage.of(
                 "pods-unreachable",
                 "web servers in pods do not answer: %s (kubectl get pods -n %s; or a packet filter before the nodes' ports)",

@@ -49,7 +49,8 @@ final class RegisterClient implements Client {
     private CompletableFuture<Outcome> dispatch(Call call) {
         return switch (call.kind()) {
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
-                CompletableFuture.completedFuture(new Outcome.Refused("not sent: kubernetes keeps no accounts"));
+                CompletableFuture.completedFuture(
+                        new Outcome.Refused("not sent: kubernetes does not support the bank workload"));
             case READ -> ask(map.read(call.key())).thenApply(this::observed);
             case LOCAL_READ -> ask(map.listFromCache(call.key())).thenApply(this::listed);
             case INSERT -> ask(map.create(call)).thenApply(reply -> written(call, reply));

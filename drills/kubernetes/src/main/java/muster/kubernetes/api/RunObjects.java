@@ -51,7 +51,7 @@ record RunObjects(String group, String resource, String run) {
         // record of its allocated resources is missing, and the kubelet crashes.
         any.ask("deleted the run's " + resource, ApiRequests.Request.delete(path() + selected()));
         long left = list(any).size();
-        while (left > 0 && any.again()) {
+        while (left > 0 && any.awaitRetry()) {
             left = list(any).size();
         }
         return new Store.Removal(there, left);

@@ -94,7 +94,7 @@ final class NodeChecks {
                 "tools",
                 "it lacks " + String.join(", ", checkup.lacks()),
                 Suggestion.of(
-                        "on %s: %s (or as its system has it)",
+                        "on %s: %s (or the equivalent on its system)",
                         node, ShellCommand.of("apt", "install").with(packages)));
     }
 
@@ -114,6 +114,6 @@ final class NodeChecks {
                                 node,
                                 "disk",
                                 text + ", less than %d %%".formatted(FREE_PERCENT),
-                                Suggestion.of("on %s: make room, before pods are evicted for it", node)));
+                                Suggestion.of("on %s: free disk space, or pods will be evicted", node)));
     }
 }

@@ -147,7 +147,7 @@ public final class SiteDoctor {
         boolean well = true;
         for (NodeFacts node : facts.nodes()) {
             boolean member = node.member() != null || holdsEtcd(node.name());
-            String lacks = member || node.etcd() ? lacking(node) : "";
+            String lacks = member || node.etcd() ? missingMetadata(node) : "";
             if (!lacks.isEmpty()) {
                 well = false;
                 findings.add(SiteFinding.bad(
@@ -168,7 +168,7 @@ public final class SiteDoctor {
         }
     }
 
-    private static String lacking(NodeFacts node) {
+    private static String missingMetadata(NodeFacts node) {
         if (!node.server()) {
             return "node-role.kubernetes.io/control-plane";
         }

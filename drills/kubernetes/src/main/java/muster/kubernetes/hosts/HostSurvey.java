@@ -127,7 +127,7 @@ public record HostSurvey(
      * @param what the name of the unit for the message, such as {@code etcd.service}
      * @param port the port on which the intended server listens
      */
-    public @Nullable String mistaken(String what, int port) {
+    public @Nullable String findMismatch(String what, int port) {
         if (state.equals("not-found")) {
             return "there is no " + what;
         }

@@ -70,7 +70,7 @@ public final class PodReadiness {
             throw new UserException(
                     ErrorMessage.of(
                             "another-cluster",
-                            "%s is of another cluster than %s: their system identifiers are %s and %s",
+                            "%s belongs to a different cluster than %s: their system identifiers are %s and %s",
                             standby.member(),
                             primary.member(),
                             own.id(),

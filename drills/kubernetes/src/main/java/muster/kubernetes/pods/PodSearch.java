@@ -91,7 +91,7 @@ public final class PodSearch {
                                 "api-server-rejects-credentials",
                                 "the API server %s rejects these credentials",
                                 server),
-                        "take a fresh kubeconfig from a server, or log in again",
+                        "copy a new kubeconfig from a server, or log in again",
                         error);
             case FORBIDDEN ->
                 throw new UserException(
@@ -99,7 +99,7 @@ public final class PodSearch {
                                 "api-server-forbids",
                                 "these credentials may not read StatefulSets and pods of the namespace %s",
                                 set.namespace()),
-                        "have get and list on both granted there, as k8s-manifests/postgres/look.yaml does",
+                        "grant get and list on both there, as k8s-manifests/postgres/look.yaml does",
                         error);
             case 0, -1 -> ApiUnreachable.describe(server, error);
             default ->
@@ -159,7 +159,7 @@ public final class PodSearch {
                             "foreign-statefulset",
                             "%s was not created from Muster's manifests: its containers would start PostgreSQL again during a drill",
                             wanted),
-                    "rehearse on what this makes: " + INSTALL);
+                    "install a StatefulSet for drills: " + INSTALL);
         }
         String version = set.getMetadata().getLabels().get(SUPERVISOR);
         if (!VERSION.equals(version)) {

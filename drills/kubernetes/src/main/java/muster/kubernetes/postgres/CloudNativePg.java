@@ -101,7 +101,7 @@ final class CloudNativePg {
      * Returns whether a pod of the operator is ready. The operator's manifest, its Helm chart and its OLM bundle
      * all set the same label.
      */
-    static boolean operated(List<Pod> pods) {
+    static boolean hasReadyOperator(List<Pod> pods) {
         return pods.stream()
                 .filter(pod -> pod.getMetadata().getLabels() != null
                         && OPERATOR.equals(pod.getMetadata().getLabels().get(NAME)))
@@ -130,7 +130,7 @@ final class CloudNativePg {
                     .withLabel(NAME, OPERATOR)
                     .list()
                     .getItems();
-            return operated(pods)
+            return hasReadyOperator(pods)
                     ? ManagerStatus.NONE
                     : new ManagerStatus(
                             null,

@@ -61,7 +61,7 @@ record CloudNativePgStatus(GenericKubernetesResource cluster) {
         String phase = phase();
         if (phase != null && !phase.equals(HEALTHY)) {
             String reason = orElse(text("status", "phaseReason"), "");
-            findings.add("CloudNativePG is at work: %s%s".formatted(phase, reason.isBlank() ? "" : ": " + reason));
+            findings.add("CloudNativePG is busy: %s%s".formatted(phase, reason.isBlank() ? "" : ": " + reason));
         }
         String current = currentPrimary();
         String target = targetPrimary();
@@ -69,7 +69,7 @@ record CloudNativePgStatus(GenericKubernetesResource cluster) {
             findings.add("CloudNativePG moves the primary from %s to %s".formatted(current, target));
         }
         if (!ready().equals(wanted())) {
-            findings.add("%s of %s instances are ready by CloudNativePG".formatted(ready(), wanted()));
+            findings.add("%s of %s instances are ready according to CloudNativePG".formatted(ready(), wanted()));
         }
         String fenced = annotation(FENCED).replaceAll("[\\[\\]\"\\s]", "");
         if (!fenced.isEmpty()) {

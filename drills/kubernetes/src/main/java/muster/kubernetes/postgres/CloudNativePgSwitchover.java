@@ -96,7 +96,7 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
     }
 
     @Override
-    public String give() throws InterruptedException {
+    public String send() throws InterruptedException {
         boolean sent = false;
         for (int tries = 0; tries < TRIES; tries++) {
             GenericKubernetesResource cluster = read();

@@ -60,7 +60,7 @@ final class Patroni {
 
     /** Returns the synchronous standbys, from the annotation {@code sync_standby} of {@code SCOPE-sync}. */
     private static Set<String> synchronous(KubernetesClient client, String namespace, String scope) {
-        @Nullable HasMetadata sync = either(client, namespace, scope + "-sync", scope + "-sync");
+        @Nullable HasMetadata sync = findConfigMapOrEndpoints(client, namespace, scope + "-sync", scope + "-sync");
         return Set.copyOf(
                 List.of(annotations(sync).getOrDefault("sync_standby", "").split(",")));
     }
@@ -72,7 +72,7 @@ final class Patroni {
      * @param now the time by the API server's clock, or by the local clock if that is unknown
      */
     static ManagerStatus read(KubernetesClient client, String namespace, String scope, List<Pod> pods, Instant now) {
-        @Nullable HasMetadata lock = either(client, namespace, scope + "-leader", scope);
+        @Nullable HasMetadata lock = findConfigMapOrEndpoints(client, namespace, scope + "-leader", scope);
         Map<String, String> annotations = annotations(lock);
         if (!annotations.containsKey("renewTime")) {
             return ManagerStatus.unread(
@@ -89,7 +89,7 @@ final class Patroni {
     }
 
     /** Returns the ConfigMap, or the Endpoints if Patroni is configured to use those. */
-    private static @Nullable HasMetadata either(
+    private static @Nullable HasMetadata findConfigMapOrEndpoints(
             KubernetesClient client, String namespace, String map, String endpoints) {
         ConfigMap found =
                 client.configMaps().inNamespace(namespace).withName(map).get();
@@ -138,7 +138,7 @@ final class Patroni {
         words.add("leader lock: held by %s, renewed %s, ttl %s s, %s transitions"
                 .formatted(
                         leader == null ? "nobody" : leader,
-                        age == null ? "at no time that can be read" : "%d s ago".formatted(age),
+                        age == null ? "at an unknown time" : "%d s ago".formatted(age),
                         ttl,
                         lock.getOrDefault("transitions", "0")));
         if (leader == null) {

@@ -87,7 +87,7 @@ record PatroniMember(
                                 orNone(member.timeline),
                                 member.location == null ? "no position" : lsn(member.location)));
                 if (member.state != null && !member.state.equals("running") && !member.state.equals("streaming")) {
-                    findings.add("%s is not in service by its Patroni: %s".formatted(name, member.state));
+                    findings.add("%s is not in service according to Patroni: %s".formatted(name, member.state));
                 }
             });
         }

@@ -42,10 +42,11 @@ public final class PostgresPods {
     }
 
     /** Identifies a PostgreSQL cluster while its pods are collected. */
-    private record Place(String namespace, String name, PostgresManager.Kind kind) implements Comparable<Place> {
+    private record ClusterKey(String namespace, String name, PostgresManager.Kind kind)
+            implements Comparable<ClusterKey> {
 
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(ClusterKey other) {
             return (namespace + "/" + name).compareTo(other.namespace + "/" + other.name);
         }
     }
@@ -74,7 +75,7 @@ public final class PostgresPods {
     }
 
     private PostgresDiscovery find(@Nullable String namespace) {
-        Map<Place, List<Pod>> found = new TreeMap<>();
+        Map<ClusterKey, List<Pod>> found = new TreeMap<>();
         PodList all = namespace == null
                 ? client.pods().inAnyNamespace().list()
                 : client.pods().inNamespace(namespace).list();
@@ -90,12 +91,12 @@ public final class PostgresPods {
     }
 
     /** Adds the CloudNativePG clusters that have no pods, because they are hibernated or still being created. */
-    private List<String> addClusters(@Nullable String namespace, Map<Place, List<Pod>> found) {
+    private List<String> addClusters(@Nullable String namespace, Map<ClusterKey, List<Pod>> found) {
         try {
             for (GenericKubernetesResource cluster : CloudNativePg.clusters(client, namespace)) {
                 ObjectMeta objectMeta = cluster.getMetadata();
                 found.computeIfAbsent(
-                        new Place(
+                        new ClusterKey(
                                 objectMeta.getNamespace(), objectMeta.getName(), PostgresManager.Kind.CLOUD_NATIVE_PG),
                         missing -> new ArrayList<>());
             }
@@ -105,32 +106,32 @@ public final class PostgresPods {
         }
     }
 
-    private static Optional<Place> place(Pod pod) {
+    private static Optional<ClusterKey> place(Pod pod) {
         Map<String, String> labels = labels(pod);
         String namespace = pod.getMetadata().getNamespace();
         if (labels.containsKey(CloudNativePg.CLUSTER)) {
             return CloudNativePg.instance(labels)
-                    ? Optional.of(new Place(
+                    ? Optional.of(new ClusterKey(
                             namespace,
                             Objects.requireNonNull(labels.get(CloudNativePg.CLUSTER)),
                             PostgresManager.Kind.CLOUD_NATIVE_PG))
                     : Optional.empty();
         }
         if (Patroni.member(pod)) {
-            return Optional.of(new Place(
+            return Optional.of(new ClusterKey(
                     namespace, Objects.requireNonNull(labels.get(Patroni.SCOPE)), PostgresManager.Kind.PATRONI));
         }
         String set = owner(pod.getMetadata().getOwnerReferences(), "StatefulSet");
         if (set == null || port(pod).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Place(
+        return Optional.of(new ClusterKey(
                 namespace,
                 set,
                 labels.containsKey(SUPERVISOR) ? PostgresManager.Kind.MUSTER : PostgresManager.Kind.STATEFUL_SET));
     }
 
-    private PostgresGroup group(Place place, List<Pod> all) {
+    private PostgresGroup group(ClusterKey place, List<Pod> all) {
         List<Pod> found = all.stream()
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();
@@ -157,7 +158,7 @@ public final class PostgresPods {
                 managerStatus.login() == null ? login(place, found) : managerStatus.login());
     }
 
-    private PostgresManager manager(Place place) {
+    private PostgresManager manager(ClusterKey place) {
         return switch (place.kind()) {
             case MUSTER -> PostgresManager.MUSTER;
             case CLOUD_NATIVE_PG -> PostgresManager.CLOUD_NATIVE_PG;
@@ -167,7 +168,7 @@ public final class PostgresPods {
     }
 
     /** Determines whether another object, such as an operator's custom resource, owns the StatefulSet. */
-    private PostgresManager setManager(Place place) {
+    private PostgresManager setManager(ClusterKey place) {
         try {
             return Optional.ofNullable(client.apps()
                             .statefulSets()
@@ -188,7 +189,7 @@ public final class PostgresPods {
         }
     }
 
-    private ManagerStatus id(Place place, List<Pod> found) {
+    private ManagerStatus id(ClusterKey place, List<Pod> found) {
         try {
             return switch (place.kind()) {
                 case CLOUD_NATIVE_PG -> CloudNativePg.read(client, place.namespace(), place.name());
@@ -201,7 +202,7 @@ public final class PostgresPods {
         }
     }
 
-    private static PostgresPod pod(Place place, Pod pod) {
+    private static PostgresPod pod(ClusterKey place, Pod pod) {
         Map<String, String> labels = labels(pod);
         String role = switch (place.kind()) {
             case CLOUD_NATIVE_PG -> role(CloudNativePg.role(labels));
@@ -263,7 +264,7 @@ public final class PostgresPods {
         return Optional.empty();
     }
 
-    private static @Nullable LoginSecret login(Place place, List<Pod> pods) {
+    private static @Nullable LoginSecret login(ClusterKey place, List<Pod> pods) {
         return switch (place.kind()) {
             case MUSTER -> own(pods.getFirst());
             case PATRONI -> LoginSecret.superuser(pods.getFirst()).orElse(null);

@@ -75,7 +75,8 @@ public final class EtcdRecovery {
      * @param loss the discarded data
      * @param copy the survivor's message about the backup of its data
      */
-    public record Ending(int voters, long term, Duration serves, Duration whole, DiscardedData loss, String copy) {}
+    public record RecoveryResult(
+            int voters, long term, Duration serves, Duration whole, DiscardedData loss, String copy) {}
 
     /** Returns a report from every server. Read-only. */
     public List<MemberReport> survey(List<RecoverableServer> servers) throws InterruptedException {
@@ -87,7 +88,7 @@ public final class EtcdRecovery {
     }
 
     /** Returns the steps of a recovery. */
-    public static List<PlannedStep> steps(RecoveryEntry.Begun begun) {
+    public static List<PlannedStep> steps(RecoveryEntry.Started begun) {
         return PlannedStep.of(begun);
     }
 
@@ -97,7 +98,7 @@ public final class EtcdRecovery {
      * @throws ClusterException if a step fails; this method may then be called again
      * @throws InterruptedException if this thread is interrupted; a step that is running on a node continues there
      */
-    public Ending run(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
+    public RecoveryResult run(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
         prepare(journal, listener);
         return finish(journal, listener);
     }
@@ -118,12 +119,12 @@ public final class EtcdRecovery {
      * Runs the remaining steps. After the first of them has started, the recovery cannot be reverted and must be
      * completed.
      */
-    Ending finish(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
-        RecoveryEntry.Begun begun = journal.begun();
+    RecoveryResult finish(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
+        RecoveryEntry.Started begun = journal.begun();
         List<PlannedStep> steps = PlannedStep.of(begun);
         perform(journal, steps.subList(border(steps), steps.size()), listener);
         MemberReport survivor = verified(begun);
-        Ending ending = ending(journal, survivor);
+        RecoveryResult ending = ending(journal, survivor);
         for (RecoverableServer server : begun.servers()) {
             script.step(server, "clear", begun.id(), "", Duration.ofSeconds(30));
         }
@@ -136,7 +137,7 @@ public final class EtcdRecovery {
      * restored the data that the drill had moved away, or somebody has restarted the other servers.
      */
     public boolean superseded(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Begun begun = journal.begun();
+        RecoveryEntry.Started begun = journal.begun();
         if (!begun.rehearsed() && !begun.snapshot().isEmpty()) {
             return false;
         }
@@ -152,7 +153,7 @@ public final class EtcdRecovery {
      *     again
      */
     public void drop(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Begun begun = journal.begun();
+        RecoveryEntry.Started begun = journal.begun();
         for (RecoverableServer server : begun.servers()) {
             script.step(server, "drop", begun.id(), "", Duration.ofSeconds(30));
         }
@@ -169,7 +170,7 @@ public final class EtcdRecovery {
 
     private void perform(RecoveryJournal journal, List<PlannedStep> steps, RecoveryListener listener)
             throws InterruptedException {
-        RecoveryEntry.Begun begun = journal.begun();
+        RecoveryEntry.Started begun = journal.begun();
         for (PlannedStep step : steps) {
             Optional<RecoveryEntry.Done> done = journal.done(step.name());
             if (done.isPresent()) {
@@ -192,7 +193,7 @@ public final class EtcdRecovery {
     }
 
     /** A server that has started again in the meantime would form a second cluster next to the rebuilt one. */
-    private void requireAllDown(RecoveryEntry.Begun begun) throws InterruptedException {
+    private void requireAllDown(RecoveryEntry.Started begun) throws InterruptedException {
         for (RecoverableServer server : begun.servers()) {
             if (!server.node().equals(begun.survivor())) {
                 script.step(server, "stopped", begun.id(), "", Duration.ofSeconds(20));
@@ -205,7 +206,7 @@ public final class EtcdRecovery {
      * responds and the recovery will discard some of its data.
      */
     private void noteKeys(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Begun begun = journal.begun();
+        RecoveryEntry.Started begun = journal.begun();
         MemberReport best = best(begun);
         if (best == null || journal.done(KEYS).isPresent()) {
             return;
@@ -221,11 +222,11 @@ public final class EtcdRecovery {
         journal.append(new RecoveryEntry.Done(KEYS, Instant.now(), ""));
     }
 
-    private MemberReport verified(RecoveryEntry.Begun begun) throws InterruptedException {
+    private MemberReport verified(RecoveryEntry.Started begun) throws InterruptedException {
         long giveUp = System.nanoTime() + SETTLES.toNanos();
         while (true) {
             List<MemberReport> accounts = survey(begun.servers());
-            String wrong = wrong(accounts);
+            String wrong = findProblem(accounts);
             if (wrong.isEmpty()) {
                 return accounts.stream()
                         .filter(account -> account.node().equals(begun.survivor()))
@@ -240,7 +241,7 @@ public final class EtcdRecovery {
         }
     }
 
-    private static String wrong(List<MemberReport> accounts) {
+    private static String findProblem(List<MemberReport> accounts) {
         long terms = accounts.stream()
                 .map(account -> account.place() == null ? -1 : account.place().term())
                 .distinct()
@@ -256,8 +257,8 @@ public final class EtcdRecovery {
         return terms == 1 ? "" : "they are in different terms";
     }
 
-    private static Ending ending(RecoveryJournal journal, MemberReport survivor) {
-        RecoveryEntry.Begun begun = journal.begun();
+    private static RecoveryResult ending(RecoveryJournal journal, MemberReport survivor) {
+        RecoveryEntry.Started begun = journal.begun();
         RecoveryEntry.Done started = journal.done("start " + begun.survivor()).orElseThrow();
         MemberReport best = best(begun);
         long bestRevision =
@@ -268,8 +269,8 @@ public final class EtcdRecovery {
                 kept(begun, started),
                 read(journal.folder().resolve(KEYS)));
         write(journal.folder().resolve(LOST), String.join("\n", loss.keys()) + "\n");
-        MemberReport.Place place = survivor.place();
-        return new Ending(
+        MemberReport.RaftPosition place = survivor.place();
+        return new RecoveryResult(
                 survivor.voters(),
                 place == null ? 0 : place.term(),
                 Duration.between(begun.at(), started.at()),
@@ -285,8 +286,8 @@ public final class EtcdRecovery {
      * revision was known, it is that one. Otherwise it is the first revision that the survivor reported after the
      * reset.
      */
-    private static long kept(RecoveryEntry.Begun begun, RecoveryEntry.Done started) {
-        Optional<MemberReport.Place> own = begun.accounts().stream()
+    private static long kept(RecoveryEntry.Started begun, RecoveryEntry.Done started) {
+        Optional<MemberReport.RaftPosition> own = begun.accounts().stream()
                 .filter(account -> account.node().equals(begun.survivor()))
                 .map(MemberReport::place)
                 .filter(Objects::nonNull)
@@ -294,16 +295,16 @@ public final class EtcdRecovery {
         Matcher matcher = REVISION.matcher(started.output());
         long first = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
         return begun.snapshot().isEmpty()
-                ? own.map(MemberReport.Place::revision).orElse(first)
+                ? own.map(MemberReport.RaftPosition::revision).orElse(first)
                 : first;
     }
 
-    private static @Nullable MemberReport best(RecoveryEntry.Begun begun) {
+    private static @Nullable MemberReport best(RecoveryEntry.Started begun) {
         List<MemberReport> ranked = new SurvivorSelection(begun.site(), begun.accounts()).ranked();
         return ranked.isEmpty() ? null : ranked.getFirst();
     }
 
-    private static @Nullable RecoverableServer server(RecoveryEntry.Begun begun, String node) {
+    private static @Nullable RecoverableServer server(RecoveryEntry.Started begun, String node) {
         return begun.servers().stream()
                 .filter(server -> server.node().equals(node))
                 .findFirst()

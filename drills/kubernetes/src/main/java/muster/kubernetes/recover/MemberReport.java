@@ -41,7 +41,7 @@ public record MemberReport(
         int voters,
         long revision,
         boolean answers,
-        @Nullable Place place) {
+        @Nullable RaftPosition place) {
 
     /**
      * The end of a member's raft log. The log with the later last term is more up to date; if the terms are equal,
@@ -51,11 +51,11 @@ public record MemberReport(
      * @param index the index of the last entry
      * @param revision the revision of the store; 0 if unknown
      */
-    public record Place(long term, long index, long revision) implements Comparable<Place> {
+    public record RaftPosition(long term, long index, long revision) implements Comparable<RaftPosition> {
         @Override
-        public int compareTo(Place other) {
-            return Comparator.comparingLong(Place::term)
-                    .thenComparingLong(Place::index)
+        public int compareTo(RaftPosition other) {
+            return Comparator.comparingLong(RaftPosition::term)
+                    .thenComparingLong(RaftPosition::index)
                     .compare(this, other);
         }
 
@@ -96,7 +96,7 @@ public record MemberReport(
                 Math.toIntExact(number(reported.get("voters"))),
                 revision,
                 voter,
-                voter ? new Place(term, number(reported.get("index")), revision) : null);
+                voter ? new RaftPosition(term, number(reported.get("index")), revision) : null);
     }
 
     /** Returns a copy with the end of the log as read from the member's files. */
@@ -116,7 +116,8 @@ public record MemberReport(
                 voters,
                 revision,
                 answers,
-                end.map(last -> new Place(last.term(), last.index(), revision)).orElse(null));
+                end.map(last -> new RaftPosition(last.term(), last.index(), revision))
+                        .orElse(null));
     }
 
     /** Returns whether the server has etcd data but the end of its log is unknown. */

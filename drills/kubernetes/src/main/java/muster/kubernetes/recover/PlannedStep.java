@@ -28,7 +28,7 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
      * Returns all steps in order: stop every server, copy and reset the survivor, then let the others join it one
      * at a time.
      */
-    static List<PlannedStep> of(RecoveryEntry.Begun begun) {
+    static List<PlannedStep> of(RecoveryEntry.Started begun) {
         List<PlannedStep> steps = new ArrayList<>();
         RecoverableServer survivor = begun.servers().stream()
                 .filter(server -> server.node().equals(begun.survivor()))

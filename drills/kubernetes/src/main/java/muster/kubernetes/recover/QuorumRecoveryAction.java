@@ -26,7 +26,7 @@ import muster.kubernetes.NodeAccess;
 public final class QuorumRecoveryAction implements Procedure {
 
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
-                    "'" + RecoveryEntry.Begun.DRILL + "'yyyyMMdd'T'HHmmss'Z'")
+                    "'" + RecoveryEntry.Started.DRILL + "'yyyyMMdd'T'HHmmss'Z'")
             .withZone(ZoneOffset.UTC);
     private static final int NAMED_KEYS = 5;
 
@@ -83,11 +83,11 @@ public final class QuorumRecoveryAction implements Procedure {
         String snapshot = restores ? recovery.saved(spared) : "";
         MemberReport survivor = new SurvivorSelection(recoveryContext.site(), accounts)
                 .choose(restores ? spared.node() : null, Set.of(), restores);
-        RecoveryEntry.Begun begun = begun(accounts, survivor.node(), snapshot);
+        RecoveryEntry.Started begun = begun(accounts, survivor.node(), snapshot);
         try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), begun)) {
             prepare(recovery, journal, adapt(listener));
             left = true;
-            EtcdRecovery.Ending ending = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
+            EtcdRecovery.RecoveryResult ending = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
             left = false;
             return describe(begun, survivor, ending, journal.folder().resolve(EtcdRecovery.LOST));
         }
@@ -141,9 +141,9 @@ public final class QuorumRecoveryAction implements Procedure {
         }
     }
 
-    private RecoveryEntry.Begun begun(List<MemberReport> accounts, String survivor, String snapshot) {
+    private RecoveryEntry.Started begun(List<MemberReport> accounts, String survivor, String snapshot) {
         Instant now = Instant.now();
-        return new RecoveryEntry.Begun(
+        return new RecoveryEntry.Started(
                 NAME.format(now), recoveryContext.site(), now, survivor, snapshot, recoveryContext.servers(), accounts);
     }
 
@@ -162,7 +162,7 @@ public final class QuorumRecoveryAction implements Procedure {
     }
 
     private static String describe(
-            RecoveryEntry.Begun begun, MemberReport survivor, EtcdRecovery.Ending ending, Path lostKeys) {
+            RecoveryEntry.Started begun, MemberReport survivor, EtcdRecovery.RecoveryResult ending, Path lostKeys) {
         return "%s continued with %s; etcd served after %s, %d of %d servers voted after %s, in term %d; %s; its data from before: %s"
                 .formatted(
                         survivor.node(),

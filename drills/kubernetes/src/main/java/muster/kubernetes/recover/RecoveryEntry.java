@@ -22,7 +22,7 @@ public sealed interface RecoveryEntry {
      * @param ssh how to reach the servers of a cluster that is not a site; null for a site
      */
     @JsonTypeName("begun")
-    record Begun(
+    record Started(
             String id,
             String site,
             Instant at,
@@ -35,13 +35,13 @@ public sealed interface RecoveryEntry {
         /** The prefix of the ids of recoveries that are actions of a drill. */
         static final String DRILL = "drill-";
 
-        public Begun {
+        public Started {
             servers = List.copyOf(servers);
             accounts = List.copyOf(accounts);
         }
 
         /** Creates the entry for a recovery of a site. */
-        public Begun(
+        public Started(
                 String id,
                 String site,
                 Instant at,

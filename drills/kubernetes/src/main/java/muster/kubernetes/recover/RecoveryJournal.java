@@ -35,10 +35,10 @@ public final class RecoveryJournal implements AutoCloseable {
      * @param root the local folder with the records of all recoveries
      * @throws UserException if a line was modified after it was written
      */
-    public static List<RecoveryEntry.Begun> allUnfinished(Path root) {
+    public static List<RecoveryEntry.Started> allUnfinished(Path root) {
         return StepLog.all(root, RecoveryEntry.class).stream()
                 .filter(RecoveryJournal::isOpen)
-                .map(lines -> (RecoveryEntry.Begun) lines.getFirst())
+                .map(lines -> (RecoveryEntry.Started) lines.getFirst())
                 .toList();
     }
 
@@ -48,7 +48,7 @@ public final class RecoveryJournal implements AutoCloseable {
      * @param root the local folder with the records of all recoveries
      * @throws UserException if it cannot be written; then the cluster must not be changed
      */
-    public static RecoveryJournal begin(Path root, RecoveryEntry.Begun begun) {
+    public static RecoveryJournal begin(Path root, RecoveryEntry.Started begun) {
         return new RecoveryJournal(StepLog.begin(root.resolve(begun.id()), begun));
     }
 
@@ -58,8 +58,8 @@ public final class RecoveryJournal implements AutoCloseable {
     }
 
     /** Returns the first entry. */
-    public RecoveryEntry.Begun begun() {
-        return steps.all(RecoveryEntry.Begun.class).getFirst();
+    public RecoveryEntry.Started begun() {
+        return steps.all(RecoveryEntry.Started.class).getFirst();
     }
 
     /** Returns the entry of a completed step; empty if the step is not done. */
@@ -85,12 +85,12 @@ public final class RecoveryJournal implements AutoCloseable {
     }
 
     private static boolean isOpen(List<RecoveryEntry> lines, String site) {
-        return lines.getFirst() instanceof RecoveryEntry.Begun begun
+        return lines.getFirst() instanceof RecoveryEntry.Started begun
                 && begun.site().equals(site)
                 && isOpen(lines);
     }
 
     private static boolean isOpen(List<RecoveryEntry> lines) {
-        return lines.getFirst() instanceof RecoveryEntry.Begun && !(lines.getLast() instanceof RecoveryEntry.Closed);
+        return lines.getFirst() instanceof RecoveryEntry.Started && !(lines.getLast() instanceof RecoveryEntry.Closed);
     }
 }

@@ -38,8 +38,9 @@ public final class ServerDiscovery {
      * @param missing the voters that are none of the named servers, each with its name and address
      * @param unknown the servers with data of which none named the voters; empty if the voters are known
      */
-    public record Found(List<RecoverableServer> servers, String authority, List<String> missing, List<String> unknown) {
-        public Found {
+    public record DiscoveredCluster(
+            List<RecoverableServer> servers, String authority, List<String> missing, List<String> unknown) {
+        public DiscoveredCluster {
             servers = List.copyOf(servers);
             missing = List.copyOf(missing);
             unknown = List.copyOf(unknown);
@@ -80,7 +81,7 @@ public final class ServerDiscovery {
      * @throws UserException if a server has no embedded etcd, or if they are not servers of one cluster
      * @throws InterruptedException if this thread is interrupted
      */
-    public Found find(List<String> names, Set<String> lost) throws InterruptedException {
+    public DiscoveredCluster find(List<String> names, Set<String> lost) throws InterruptedException {
         List<DiscoveredServer> reached = new ArrayList<>();
         for (String name : names) {
             if (!lost.contains(name)) {
@@ -100,7 +101,7 @@ public final class ServerDiscovery {
                 .max(Comparator.comparingInt(Collection::size))
                 .orElse(List.of());
         requireOneEtcd(reached, voters);
-        return new Found(
+        return new DiscoveredCluster(
                 names.stream().map(name -> server(name, reached, voters)).toList(),
                 authority(reached),
                 missing(voters, reached, names.size() - reached.size()),

@@ -85,7 +85,7 @@ final class WriteAheadLog {
         while (record.hasRemaining()) {
             long tag = number(record);
             if ((tag & 7) == 2) {
-                data = piece(record);
+                data = readLengthDelimited(record);
             } else if (tag == 8) {
                 type = number(record);
             } else {
@@ -107,7 +107,7 @@ final class WriteAheadLog {
         while (entry.hasRemaining()) {
             long tag = number(entry);
             if ((tag & 7) == 2) {
-                piece(entry);
+                readLengthDelimited(entry);
             } else if (tag == 16) {
                 term = number(entry);
             } else if (tag == 24) {
@@ -119,7 +119,7 @@ final class WriteAheadLog {
         end = new End(term, index);
     }
 
-    private static ByteBuffer piece(ByteBuffer message) {
+    private static ByteBuffer readLengthDelimited(ByteBuffer message) {
         int length = Math.toIntExact(number(message));
         ByteBuffer piece = message.slice(message.position(), length);
         message.position(message.position() + length);

@@ -47,7 +47,8 @@ final class DataLossFault {
         Shell.Result result = NodePrecheck.ask(
                 access,
                 server.node(),
-                ShellCommand.resource(NodeScripts.class, "can-rejoin.sh", server.node(), server.address(), server.data()));
+                ShellCommand.resource(
+                        NodeScripts.class, "can-rejoin.sh", server.node(), server.address(), server.data()));
         if (!result.ok()) {
             throw NodePrecheck.refusal(result);
         }

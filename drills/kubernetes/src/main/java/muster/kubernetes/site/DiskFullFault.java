@@ -47,7 +47,7 @@ final class DiskFullFault {
         if (!result.ok()) {
             throw new UserException(
                     ErrorMessage.of("disk-check-failed", "%s", result.describe()),
-                    "fill etcd alone, by its own limit: muster run etcd-quota-full --site NAME");
+                    "fill etcd's quota instead: muster run etcd-quota-full --site NAME");
         }
     }
 

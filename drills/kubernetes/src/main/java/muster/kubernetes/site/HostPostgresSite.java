@@ -146,7 +146,7 @@ public final class HostPostgresSite extends NodeSite {
 
     @Override
     public ShellCommand script(ResolvedAction action) {
-        throw ServerSite.unable("%s: for PostgreSQL on plain hosts, promote is the only action"
+        throw ServerSite.unsupported("%s: for PostgreSQL on plain hosts, promote is the only action"
                 .formatted(action.member().name()));
     }
 

@@ -76,7 +76,7 @@ public final class ManagedSite extends AbstractPodSite {
                             "no-other-server",
                             "%s: no other server can become primary",
                             switchover.member().name()),
-                    "say in the drill: target: primary");
+                    "set target: primary in the drill");
         }
         return kept.switchover()
                 .scripts(

@@ -43,7 +43,7 @@ final class NodeLossFault {
      */
     FaultScripts lose(Member pod, List<Member> others) {
         SiteServer server = require(pod, others, "node-loss");
-        FaultScripts alone = alone(server);
+        FaultScripts alone = isolateNode(server);
         ShellCommand containers = nodeScripts.command("containers.sh");
         return new FaultScripts(
                 alone.inject().and(command("kill", server)).and(containers.with("kill", server.node())),
@@ -57,7 +57,7 @@ final class NodeLossFault {
     /** Isolates the node without stopping anything. After the recovery, the scripts check that K3s on it responds. */
     FaultScripts part(Member pod, List<Member> others) {
         SiteServer server = require(pod, others, "node-partition");
-        FaultScripts alone = alone(server);
+        FaultScripts alone = isolateNode(server);
         // K3s exits if it cannot renew its lease for too long. systemd restarts it, even without a quorum.
         return new FaultScripts(
                 alone.inject(),
@@ -90,16 +90,16 @@ final class NodeLossFault {
         SiteServer server = servers.stream()
                 .filter(each -> each.node().equals(pod.node()))
                 .findFirst()
-                .orElseThrow(() -> ServerSite.unable(
+                .orElseThrow(() -> ServerSite.unsupported(
                         "%s: %s has no etcd member, so no member fails with it: %s is for a K3s server"
                                 .formatted(pod.name(), pod.node(), fault)));
         Quorum left = new Quorum(servers.size(), servers.size() - 1);
         if (!left.held()) {
-            throw ServerSite.unable(
+            throw ServerSite.unsupported(
                     servers.size() == 1
-                            ? "%s: %s is the only server: with it the whole cluster goes"
+                            ? "%s: %s is the only server: its loss stops the whole cluster"
                                     .formatted(pod.name(), pod.node())
-                            : "%s: without %s only %d of %d etcd members are left, which is no quorum"
+                            : "%s: without %s only %d of %d etcd members are left, which is not a quorum"
                                     .formatted(pod.name(), pod.node(), servers.size() - 1, servers.size()));
         }
         if (others.stream().allMatch(other -> other.node().equals(pod.node()))) {
@@ -115,14 +115,14 @@ final class NodeLossFault {
         return server;
     }
 
-    private FaultScripts alone(SiteServer server) {
+    private FaultScripts isolateNode(SiteServer server) {
         List<Member> peers =
                 members().filter(member -> !member.equals(server.member())).toList();
         PacketFilters filters = new PacketFilters(
                 new PacketFilters.FilterPlace(
                         server.node(), nodeScripts.command("filter.sh"), UNIT.peers(), UNIT.clients(), this::address),
                 () -> access.shell(server.node()));
-        return filters.alone(server.member(), peers);
+        return filters.isolateNode(server.member(), peers);
     }
 
     private Stream<Member> members() {

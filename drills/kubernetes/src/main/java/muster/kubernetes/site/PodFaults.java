@@ -89,7 +89,7 @@ final class PodFaults {
                 throw new UserException(
                         ErrorMessage.of(
                                 "postgres-has-no-members", "%s: only members of etcd can be replaced", member.name()),
-                        "say rebuild in the drill");
+                        "use the action rebuild in the drill");
             case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw ServerSite.noDisk(member);
         };

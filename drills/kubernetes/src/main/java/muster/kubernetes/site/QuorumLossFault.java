@@ -58,7 +58,10 @@ final class QuorumLossFault {
             throw NodePrecheck.refusal(result);
         }
         return new FaultScripts(
-                command("lose", member), command("lost", member), command("restore", member), command("is-clean", member));
+                command("lose", member),
+                command("lost", member),
+                command("restore", member),
+                command("is-clean", member));
     }
 
     /** Returns the command that saves an etcd snapshot on a server. */

@@ -109,7 +109,7 @@ final class ServerFaults {
 
     private void requireClientsComeIn(ResolvedFault.Impair impair) {
         if (impair.from() != CutScope.PEERS && server(impair.member()).tunnelled()) {
-            throw ServerSite.unable(
+            throw ServerSite.unsupported(
                     "%s: its clients come through a tunnel to its own host, whose packets no filter sees: choose its peers"
                             .formatted(impair.member().name()));
         }
@@ -125,7 +125,8 @@ final class ServerFaults {
         return new FaultScripts(
                 filter.inject()
                         .and(ShellCommand.of(
-                                "echo", "the loopback is left alone: what runs on this node still reaches its etcd")),
+                                "echo",
+                                "loopback traffic is not filtered: processes on this node still reach its etcd")),
                 filter.verifyInjected(),
                 filter.recover(),
                 command("answers", member).and(filter.verifyRecovered()));

@@ -137,7 +137,7 @@ public final class ServerSite extends NodeSite {
     }
 
     private static UserException unknown(ResolvedAction action, String word) {
-        return unable(
+        return unsupported(
                 "%s: %s is supported only in the lab".formatted(action.member().name(), word));
     }
 
@@ -166,7 +166,7 @@ public final class ServerSite extends NodeSite {
     }
 
     static UserException noDisk(Member member) {
-        return unable("%s: the permanent loss of a disk and its recovery are supported only on K3s servers"
+        return unsupported("%s: the permanent loss of a disk and its recovery are supported only on K3s servers"
                 .formatted(member.name()));
     }
 
@@ -202,7 +202,7 @@ public final class ServerSite extends NodeSite {
         }
     }
 
-    static UserException unable(String why) {
+    static UserException unsupported(String why) {
         return new UserException(
                 ErrorMessage.of("fault-not-possible", "%s", why), "choose another drill: muster drills");
     }

@@ -129,7 +129,7 @@ public final class SshAccess implements NodeAccess {
             visited(node);
             int local = freePort();
             String mapping = "127.0.0.1:%d:%s".formatted(local, target);
-            SshProgram.Ended ended = control(node, "forward", "-L", mapping);
+            SshProgram.ProcessResult ended = control(node, "forward", "-L", mapping);
             if (ended.exit() == 0) {
                 synchronized (forwards) {
                     forwards.add(new Forward(node, mapping));
@@ -168,7 +168,7 @@ public final class SshAccess implements NodeAccess {
         RemoteScript remote = new RemoteScript(command, deadline);
         List<String> ssh = ssh(node, "ControlMaster=no");
         ssh.addAll(List.of("-T", node, (visited.root() ? "" : "sudo -n ") + "sh -c '" + RemoteScript.RUNNER + "'"));
-        SshProgram.Ended ended = SshProgram.run(ssh, remote.input(), deadline);
+        SshProgram.ProcessResult ended = SshProgram.run(ssh, remote.input(), deadline);
         Shell.Result result = remote.result(ended.out(), ended.err()).orElse(null);
         if (!ended.inTime()) {
             throw new ClusterException(ErrorMessage.of(
@@ -237,7 +237,7 @@ public final class SshAccess implements NodeAccess {
         boolean there = control(node, "check").exit() == 0;
         List<String> command = ssh(node, there ? "ControlMaster=no" : "ControlMaster=auto");
         command.addAll(List.of("-o", "ControlPersist=60", "-T", node, "sh -c '" + MachineFacts.QUERY + "'"));
-        SshProgram.Ended ended = SshProgram.run(command, "", LOGIN);
+        SshProgram.ProcessResult ended = SshProgram.run(command, "", LOGIN);
         MachineFacts machine = MachineFacts.parse(ended.out()).orElse(null);
         if (!ended.inTime() || ended.exit() != 0 || machine == null) {
             throw SshRefusal.of(node, configuration, ended);
@@ -248,7 +248,7 @@ public final class SshAccess implements NodeAccess {
         }
         List<String> sudo = ssh(node, "ControlMaster=no");
         sudo.addAll(List.of("-T", node, "sudo -n true"));
-        SshProgram.Ended allowed = SshProgram.run(sudo, "", LOGIN);
+        SshProgram.ProcessResult allowed = SshProgram.run(sudo, "", LOGIN);
         if (allowed.exit() != 0) {
             throw new UserException(
                     ErrorMessage.of(
@@ -256,12 +256,12 @@ public final class SshAccess implements NodeAccess {
                             "%s: ssh logs in as an ordinary user who cannot become root: %s",
                             node,
                             allowed.describe()),
-                    "enter as root, or allow sudo without a password there (NOPASSWD)");
+                    "log in as root, or allow sudo without a password there (NOPASSWD)");
         }
         return machine;
     }
 
-    private SshProgram.Ended control(String node, String verb, String... more) throws InterruptedException {
+    private SshProgram.ProcessResult control(String node, String verb, String... more) throws InterruptedException {
         List<String> command = ssh(node, "ControlMaster=no");
         command.addAll(List.of("-O", verb));
         command.addAll(List.of(more));

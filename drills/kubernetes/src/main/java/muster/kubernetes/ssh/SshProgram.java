@@ -41,7 +41,7 @@ final class SshProgram {
      * @param inTime false if its input was closed because of the deadline
      * @param complete false if the process had to be killed
      */
-    record Ended(int exit, String out, String err, boolean inTime, boolean complete) {
+    record ProcessResult(int exit, String out, String err, boolean inTime, boolean complete) {
 
         /** Returns its standard error in one line, or its standard output if standard error is empty. */
         String describe() {
@@ -66,7 +66,7 @@ final class SshProgram {
      * @throws InterruptedException if this thread is interrupted; the process's input is closed, and the process
      *     then has a short time to end
      */
-    static Ended run(List<String> command, String input, Duration deadline) throws InterruptedException {
+    static ProcessResult run(List<String> command, String input, Duration deadline) throws InterruptedException {
         List<String> session = new ArrayList<>(List.of("setsid"));
         session.addAll(command);
         try {
@@ -85,7 +85,7 @@ final class SshProgram {
         }
     }
 
-    private Ended end(String input, Duration deadline) throws InterruptedException {
+    private ProcessResult end(String input, Duration deadline) throws InterruptedException {
         boolean inTime;
         try (OutputStream in = process.getOutputStream()) {
             write(in, input);
@@ -98,7 +98,7 @@ final class SshProgram {
             inTime = true;
         }
         boolean complete = finish();
-        return new Ended(process.waitFor(), text(out), text(err), inTime, complete);
+        return new ProcessResult(process.waitFor(), text(out), text(err), inTime, complete);
     }
 
     private static void write(OutputStream in, String input) throws IOException {

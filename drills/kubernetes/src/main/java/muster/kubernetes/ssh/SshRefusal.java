@@ -14,7 +14,7 @@ final class SshRefusal {
 
     private SshRefusal() {}
 
-    static RuntimeException of(String node, Path configuration, SshProgram.Ended ended) {
+    static RuntimeException of(String node, Path configuration, SshProgram.ProcessResult ended) {
         String text = ended.describe();
         Suggestion byHand = Suggestion.of("ssh -F %s %s true", configuration, node);
         if (text.contains("REMOTE HOST IDENTIFICATION HAS CHANGED")) {

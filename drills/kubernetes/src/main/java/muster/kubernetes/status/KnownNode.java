@@ -32,7 +32,7 @@ public record KnownNode(
         if ((address != null && !ObjectField.isAddress(address))
                 || (memberAddress != null && !ObjectField.isAddress(memberAddress))) {
             throw new IllegalArgumentException(
-                    "node %s: \"%s\" or \"%s\" is no IP address".formatted(name, address, memberAddress));
+                    "node %s: \"%s\" or \"%s\" is not an IP address".formatted(name, address, memberAddress));
         }
     }
 

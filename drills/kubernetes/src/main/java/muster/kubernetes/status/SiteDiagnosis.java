@@ -126,7 +126,7 @@ public final class SiteDiagnosis {
                 && renewed > lease.durationSeconds();
         // An API server that has stopped leaves its lease behind. Kubernetes deletes it an hour later.
         if (expired && !lease.name().startsWith("apiserver-")) {
-            findings.add("%s: %s let its lease run out, renewed %d s ago, good for %d s"
+            findings.add("%s: %s let its lease expire, renewed %d s ago, valid for %d s"
                     .formatted(lease.name(), lease.holder(), renewed, lease.durationSeconds()));
         }
         return new SiteStatus.LeaseRow(
@@ -246,7 +246,7 @@ public final class SiteDiagnosis {
             case EMBEDDED_ETCD -> etcd == null ? labelled() : counted(etcd.quorum());
             case SQLITE -> "none: with its only server the API is gone until that server is back";
             case EXTERNAL_POSTGRES, EXTERNAL_MYSQL, EXTERNAL_ETCD, EXTERNAL ->
-                "servers: all but one may go, since they hold no data. The database's own is not seen from here";
+                "servers: all but one may fail, since they hold no data. The database's fault tolerance is unknown";
             case NOT_ETCD, UNKNOWN -> "not known";
         };
     }
@@ -269,9 +269,9 @@ public final class SiteDiagnosis {
                     + ": writes have stopped, and the API with them; running pods continue, and nothing is scheduled";
         }
         if (quorum.tolerates() == 0) {
-            return arithmetic + ": no server may go; with the next one the API stops";
+            return arithmetic + ": no server may fail; the next failure stops the API";
         }
-        return "%s: %d more %s may go; with one more than that the API stops, and running pods continue"
+        return "%s: %d more %s may fail; with one more than that the API stops, and running pods continue"
                 .formatted(arithmetic, quorum.tolerates(), quorum.tolerates() == 1 ? "server" : "servers");
     }
 

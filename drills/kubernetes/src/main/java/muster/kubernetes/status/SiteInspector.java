@@ -54,7 +54,7 @@ public final class SiteInspector implements AutoCloseable {
     private record ApiResult(@Nullable ClusterFacts facts, String words) {}
 
     /** The survey of a server, or the reason why it failed. */
-    private record Surveyed(String node, @Nullable NodeSurvey survey, String why) {}
+    private record SurveyResult(String node, @Nullable NodeSurvey survey, String why) {}
 
     /**
      * Takes one snapshot.
@@ -64,7 +64,7 @@ public final class SiteInspector implements AutoCloseable {
      */
     public SiteSnapshot inspect() throws InterruptedException {
         Future<ApiResult> api = threads.submit(this::askApi);
-        List<Future<Surveyed>> asked = known.isEmpty() ? List.of() : survey(known);
+        List<Future<SurveyResult>> asked = known.isEmpty() ? List.of() : survey(known);
         ApiResult apiResult = get(api);
         if (apiResult.facts() != null) {
             List<KnownNode> seen =
@@ -76,8 +76,8 @@ public final class SiteInspector implements AutoCloseable {
         }
         Map<String, NodeSurvey> surveys = new TreeMap<>();
         Map<String, String> closed = new TreeMap<>();
-        for (Future<Surveyed> each : asked) {
-            Surveyed surveyed = get(each);
+        for (Future<SurveyResult> each : asked) {
+            SurveyResult surveyed = get(each);
             if (surveyed.survey() == null) {
                 closed.put(surveyed.node(), surveyed.why());
             } else {
@@ -120,12 +120,12 @@ public final class SiteInspector implements AutoCloseable {
         return ApiAddresses.of(kubeconfig, known);
     }
 
-    private List<Future<Surveyed>> survey(List<KnownNode> nodes) {
+    private List<Future<SurveyResult>> survey(List<KnownNode> nodes) {
         NodeAccess open = access;
         if (open == null) {
             return List.of();
         }
-        List<Future<Surveyed>> asked = new ArrayList<>();
+        List<Future<SurveyResult>> asked = new ArrayList<>();
         for (KnownNode node : nodes) {
             if (node.server()) {
                 asked.add(threads.submit(() -> survey(node.name(), open)));
@@ -134,13 +134,13 @@ public final class SiteInspector implements AutoCloseable {
         return asked;
     }
 
-    private static Surveyed survey(String node, NodeAccess access) throws InterruptedException {
+    private static SurveyResult survey(String node, NodeAccess access) throws InterruptedException {
         try {
-            return new Surveyed(node, NodeSurvey.of(node, access.shell(node)), "");
+            return new SurveyResult(node, NodeSurvey.of(node, access.shell(node)), "");
         } catch (UserException e) {
-            return new Surveyed(node, null, e.getMessage() + SiteSnapshot.NEXT + e.remedy());
+            return new SurveyResult(node, null, e.getMessage() + SiteSnapshot.NEXT + e.remedy());
         } catch (ClusterException e) {
-            return new Surveyed(node, null, String.valueOf(e.getMessage()));
+            return new SurveyResult(node, null, String.valueOf(e.getMessage()));
         }
     }
 

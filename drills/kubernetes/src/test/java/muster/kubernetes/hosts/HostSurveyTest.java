@@ -147,17 +147,19 @@ final class HostSurveyTest {
 
     @Test
     void unitThatListensOnThePort_isAccepted() throws Exception {
-        assertThat(survey().mistaken("etcd.service", 2379)).as("nobody listens").isNull();
+        assertThat(survey().findMismatch("etcd.service", 2379))
+                .as("nobody listens")
+                .isNull();
         listening("etcd.service");
         assertThat(survey().serves()).isTrue();
-        assertThat(survey().mistaken("etcd.service", 2379)).isNull();
+        assertThat(survey().findMismatch("etcd.service", 2379)).isNull();
     }
 
     @Test
     void portServedByAnotherUnit_isReported() throws Exception {
         listening("ssh.service");
         assertThat(survey().serves()).isFalse();
-        assertThat(survey().mistaken("etcd.service", 2379)).isEqualTo("port 2379 is not served by etcd.service");
+        assertThat(survey().findMismatch("etcd.service", 2379)).isEqualTo("port 2379 is not served by etcd.service");
     }
 
     @Test

@@ -51,7 +51,7 @@ class PodReadinessTest {
     void serverOfAnotherCluster_isRefused() {
         refused(
                 server("a-1", "8", StatusSample.Role.NO_LEADER, null, 3),
-                "a-1 is of another cluster than a-0",
+                "a-1 belongs to a different cluster than a-0",
                 "delete its claim");
     }
 

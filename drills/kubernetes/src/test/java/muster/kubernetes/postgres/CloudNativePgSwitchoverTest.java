@@ -63,7 +63,7 @@ final class CloudNativePgSwitchoverTest {
     void switchover_changesTargetPrimaryInTheClusterStatus() throws InterruptedException {
         api.changes(STATUS, 200, "{}");
         api.then(STATUS, () -> cluster("shop-2", "shop-2", "Switchover in progress"));
-        assertThat(order.give()).isEqualTo("CloudNativePG names shop-2 as the primary (Switchover in progress)");
+        assertThat(order.send()).isEqualTo("CloudNativePG names shop-2 as the primary (Switchover in progress)");
         assertThat(patches()).containsExactly("PATCH " + STATUS);
         assertThat(api.bodies().getFirst())
                 .contains(
@@ -83,7 +83,7 @@ final class CloudNativePgSwitchoverTest {
     @Test
     void busyCluster_isNotSwitchedOver() {
         cluster("shop-1", "shop-3", "Switchover in progress");
-        assertThatThrownBy(order::give)
+        assertThatThrownBy(order::send)
                 .isInstanceOf(ClusterException.class)
                 .hasMessage(
                         "db/shop changed since its primary was shop-1: Switchover in progress, current primary shop-1, target primary shop-3");
@@ -94,7 +94,7 @@ final class CloudNativePgSwitchoverTest {
     void concurrentChange_cancelsTheSwitchover() {
         api.changes(STATUS, 409, "{\"message\":\"the object has been modified\"}");
         api.then(STATUS, () -> cluster("shop-1", "shop-3", "Switchover in progress"));
-        assertThatThrownBy(order::give).hasMessageContaining("changed since its primary was");
+        assertThatThrownBy(order::send).hasMessageContaining("changed since its primary was");
         assertThat(patches()).hasSize(1);
     }
 
@@ -110,6 +110,6 @@ final class CloudNativePgSwitchoverTest {
                                 .contains("kubectl apply -k k8s-manifests/cnpg-switchover", "-n db"))
                 .hasMessageContaining("may not patch clusters/status of postgresql.cnpg.io in db");
         api.changes(STATUS, 403, "{\"message\":\"clusters.postgresql.cnpg.io is forbidden\"}");
-        assertThatThrownBy(order::give).hasMessageContainingAll("HTTP 403", "is forbidden", "rolebinding");
+        assertThatThrownBy(order::send).hasMessageContainingAll("HTTP 403", "is forbidden", "rolebinding");
     }
 }

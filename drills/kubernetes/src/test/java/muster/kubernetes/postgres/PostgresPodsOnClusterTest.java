@@ -161,9 +161,9 @@ final class PostgresPodsOnClusterTest {
         assertThat(group.notes()).contains("phase: Switchover in progress; 1 of 2 instances ready");
         assertThat(group.findings())
                 .contains(
-                        "CloudNativePG is at work: Switchover in progress",
+                        "CloudNativePG is busy: Switchover in progress",
                         "CloudNativePG moves the primary from shop-1 to shop-2",
-                        "1 of 2 instances are ready by CloudNativePG");
+                        "1 of 2 instances are ready according to CloudNativePG");
         Awaitility.await()
                 .atMost(AMPLE)
                 .untilAsserted(() -> assertThat(group("shop").pods())

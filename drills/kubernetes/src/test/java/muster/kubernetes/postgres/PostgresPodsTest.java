@@ -145,9 +145,9 @@ final class PostgresPodsTest {
                 "phaseReason":"Failing over from shop-2 to shop-3","readyInstances":2""");
         assertThat(only().findings())
                 .containsExactly(
-                        "CloudNativePG is at work: Failing over: Failing over from shop-2 to shop-3",
+                        "CloudNativePG is busy: Failing over: Failing over from shop-2 to shop-3",
                         "CloudNativePG moves the primary from shop-2 to shop-3",
-                        "2 of 3 instances are ready by CloudNativePG",
+                        "2 of 3 instances are ready according to CloudNativePG",
                         "CloudNativePG has fenced shop-1: PostgreSQL is stopped there on purpose (kubectl cnpg fencing off -n db shop shop-1)",
                         "CloudNativePG names shop-2 as the primary, and the label of shop-1 says primary");
         cluster("\"cnpg.io/fencedInstances\":\"[\\\"*\\\"]\"", "", WELL);
@@ -310,7 +310,7 @@ final class PostgresPodsTest {
         assertThat(group.findings())
                 .containsExactly(
                         "Patroni is paused: no automatic failover until it is resumed (patronictl resume pg)",
-                        "pg-0 is not in service by its Patroni: start failed");
+                        "pg-0 is not in service according to Patroni: start failed");
     }
 
     @Test

@@ -135,7 +135,7 @@ class QuorumRecoveryActionTest {
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
             assertThat(recovery.superseded(journal)).isFalse();
-            EtcdRecovery.Ending ending = recovery.run(journal, reported());
+            EtcdRecovery.RecoveryResult ending = recovery.run(journal, reported());
             assertThat(ending.voters()).isEqualTo(3);
         }
         assertThat(nodes.straight).doesNotContain("reset n3").containsSubsequence("join n1", "join n2", "clear n3");

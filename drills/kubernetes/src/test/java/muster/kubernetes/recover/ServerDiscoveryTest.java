@@ -46,7 +46,7 @@ class ServerDiscoveryTest {
         }
     }
 
-    private ServerDiscovery.Found find(String... names) throws InterruptedException {
+    private ServerDiscovery.DiscoveredCluster find(String... names) throws InterruptedException {
         return new ServerDiscovery(access).find(List.of(names), Set.of());
     }
 
@@ -59,7 +59,7 @@ class ServerDiscoveryTest {
 
     @Test
     void servers_areFoundWithAddressAndDataDirectory() throws Exception {
-        ServerDiscovery.Found found = find("n3", "n1", "n2");
+        ServerDiscovery.DiscoveredCluster found = find("n3", "n1", "n2");
         assertThat(found.servers())
                 .containsExactly(
                         new RecoverableServer("n3", "10.0.0.3", "/var/lib/rancher/k3s"),
@@ -71,14 +71,14 @@ class ServerDiscoveryTest {
 
     @Test
     void omittedVoter_isNamed() throws Exception {
-        ServerDiscovery.Found found = find("n1", "n2");
+        ServerDiscovery.DiscoveredCluster found = find("n1", "n2");
         assertRefused(found::requireEveryVoter, "etcd also has the voter n3-c (10.0.0.3)", "add its server");
     }
 
     @Test
     void unreachableServer_countsAsTheRemainingVoter() throws Exception {
         surveys.remove("n3");
-        ServerDiscovery.Found found = find("n1", "n2", "n3");
+        ServerDiscovery.DiscoveredCluster found = find("n1", "n2", "n3");
         assertThat(found.servers()).extracting(RecoverableServer::node).containsExactlyElementsOf(ALL);
         found.requireEveryVoter();
     }
@@ -86,7 +86,7 @@ class ServerDiscoveryTest {
     @Test
     void stoppedSurvivor_mustBeStartedBecauseVotersAreUnknown() throws Exception {
         facts.put("n1", "unit k3s\naddresses 10.0.0.1\nauthority ca\n");
-        ServerDiscovery.Found found = find("n1", "n2", "n3");
+        ServerDiscovery.DiscoveredCluster found = find("n1", "n2", "n3");
         assertRefused(
                 found::requireEveryVoter, "K3s does not run on n1", "ssh n1 systemctl start --no-block k3s, wait");
     }

@@ -45,9 +45,7 @@ class CloudNativePgScriptTest {
     void moved_requiresCandidateAsOnlyPrimary() throws Exception {
         script.answers("https://10.42.2.7:8000/pg/status", status(true));
         assertThat(script.run("moved " + BOTH))
-                .isEqualTo(new ScriptResult(
-                        0,
-                        "reported roles: pg-2 primary, pg-1 unknown\n"));
+                .isEqualTo(new ScriptResult(0, "reported roles: pg-2 primary, pg-1 unknown\n"));
         assertThat(script.run("moved pg-2 https://10.42.2.7:8000 pg-1 https://10.42.1.7:8000")
                         .exit())
                 .as("moved back, or on to a third server")

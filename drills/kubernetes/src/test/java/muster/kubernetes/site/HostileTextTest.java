@@ -101,7 +101,7 @@ class HostileTextTest {
         private void recover(String text) throws InterruptedException {
             List<SiteServer> servers = servers(text);
             fill(servers, this::shell);
-            RecoveryEntry.Begun begun = new RecoveryEntry.Begun(
+            RecoveryEntry.Started begun = new RecoveryEntry.Started(
                     "20261121T064905Z",
                     "home",
                     Instant.now(),

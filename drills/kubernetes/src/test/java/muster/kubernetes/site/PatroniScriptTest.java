@@ -60,8 +60,7 @@ class PatroniScriptTest {
         script.answers("http://10.42.1.7:8008/primary", "503");
         script.answers("http://10.42.2.7:8008/primary", "200");
         assertThat(script.run("moved " + BOTH))
-                .isEqualTo(new ScriptResult(
-                        0, "HTTP status of /primary: pg-1 200, pg-0 503\n"));
+                .isEqualTo(new ScriptResult(0, "HTTP status of /primary: pg-1 200, pg-0 503\n"));
         assertThat(script.run("moved pg-1 http://10.42.2.7:8008 pg-0 http://10.42.1.7:8008")
                         .exit())
                 .as("moved back, or on to a third server")

@@ -29,11 +29,11 @@ final class RemoteScriptTest {
     @TempDir
     Path folder;
 
-    private static SshProgram.Ended run(RemoteScript script, Duration deadline) throws InterruptedException {
+    private static SshProgram.ProcessResult run(RemoteScript script, Duration deadline) throws InterruptedException {
         return SshProgram.run(List.of("sh", "-c", RemoteScript.RUNNER), script.input(), deadline);
     }
 
-    private static Optional<Shell.Result> result(RemoteScript script, SshProgram.Ended ended) {
+    private static Optional<Shell.Result> result(RemoteScript script, SshProgram.ProcessResult ended) {
         return script.result(ended.out(), ended.err());
     }
 
@@ -51,7 +51,8 @@ final class RemoteScriptTest {
         RemoteScript script = new RemoteScript(
                 ShellCommand.of("touch", note.toString()).and(ShellCommand.of("echo", "ö".repeat(1_000))), AMPLE);
         String half = script.input().substring(0, script.input().length() - 500);
-        SshProgram.Ended ended = SshProgram.run(List.of("sh", "-c", RemoteScript.RUNNER), half, Duration.ofMillis(500));
+        SshProgram.ProcessResult ended =
+                SshProgram.run(List.of("sh", "-c", RemoteScript.RUNNER), half, Duration.ofMillis(500));
         assertThat(result(script, ended)).isEmpty();
         assertThat(note).doesNotExist();
         run(script, AMPLE);
@@ -69,7 +70,7 @@ final class RemoteScriptTest {
         Path note = folder.resolve("note");
         RemoteScript script = new RemoteScript(
                 ShellCommand.script("echo begun; sleep 97 & echo $! >\"$1\"; wait", note.toString()), AMPLE);
-        SshProgram.Ended ended = run(script, Duration.ofMillis(700));
+        SshProgram.ProcessResult ended = run(script, Duration.ofMillis(700));
         assertThat(ended.inTime()).isFalse();
         assertThat(ended.complete()).isTrue();
         assertThat(result(script, ended)).contains(new Shell.Result(137, "begun\n", ""));

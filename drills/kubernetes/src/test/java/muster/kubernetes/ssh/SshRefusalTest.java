@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class SshRefusalTest {
 
     private static RuntimeException refusal(String text) {
-        return SshRefusal.of("n2", Path.of("/c"), new SshProgram.Ended(255, "", text, true, true));
+        return SshRefusal.of("n2", Path.of("/c"), new SshProgram.ProcessResult(255, "", text, true, true));
     }
 
     private static void operators(String text, String message, String next) {

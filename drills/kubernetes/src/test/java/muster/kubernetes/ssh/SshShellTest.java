@@ -163,7 +163,7 @@ final class SshShellTest extends ShellContract {
 
     /** Returns a setting of the node, as the system's ssh reads it from the configuration. */
     private static String setting(String word) throws InterruptedException {
-        SshProgram.Ended asked =
+        SshProgram.ProcessResult asked =
                 SshProgram.run(List.of("ssh", "-G", "-F", configuration().toString(), node()), "", AMPLE);
         return asked.out()
                 .lines()

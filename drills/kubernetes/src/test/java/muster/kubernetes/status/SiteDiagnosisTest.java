@@ -118,7 +118,7 @@ final class SiteDiagnosisTest {
         assertThat(status.summary()).isEqualTo("healthy, tolerates 1 more");
         assertThat(status.datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
         assertThat(status.tolerance())
-                .isEqualTo("3 voters, 3 follow the leader, 2 are needed: 1 more server may go; with one more "
+                .isEqualTo("3 voters, 3 follow the leader, 2 are needed: 1 more server may fail; with one more "
                         + "than that the API stops, and running pods continue");
         assertThat(status.nodes().getFirst().heartbeatSeconds()).isEqualTo(4);
     }
@@ -170,7 +170,7 @@ final class SiteDiagnosisTest {
         SiteStatus status = judge(etcd(3, 2), listed("n1", "n2", "n3"));
         assertThat(status.findings()).containsExactly(apiWords);
         assertThat(status.exit()).isEqualTo(1);
-        assertThat(status.tolerance()).contains("no server may go");
+        assertThat(status.tolerance()).contains("no server may fail");
     }
 
     @Test
@@ -226,7 +226,7 @@ final class SiteDiagnosisTest {
         leases.add(new LeaseFacts("apiserver-x", "apiserver-x_1", null, NOW.minusSeconds(4000), 3600, 0));
         SiteStatus status = judge(etcd(3, 3), listed("n1", "n2", "n3"));
         assertThat(status.findings())
-                .containsExactly("kube-scheduler: n1_8f let its lease run out, renewed 40 s ago, good for 15 s");
+                .containsExactly("kube-scheduler: n1_8f let its lease expire, renewed 40 s ago, valid for 15 s");
         SiteStatus.LeaseRow scheduler = status.leases().getFirst();
         assertThat(scheduler.node()).isEqualTo("n1");
         assertThat(scheduler.heldSeconds()).isEqualTo(900);

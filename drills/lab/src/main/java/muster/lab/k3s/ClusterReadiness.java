@@ -101,7 +101,7 @@ final class ClusterReadiness {
                         .formatted(well, servers.size()));
             }
             if (System.nanoTime() > giveUp) {
-                throw givenUp("is no cluster after %d minutes".formatted(CLUSTER_LIMIT.toMinutes()), first);
+                throw givenUp("has not formed a cluster after %d minutes".formatted(CLUSTER_LIMIT.toMinutes()), first);
             }
             if (starts(first) > MOST_STARTS) {
                 throw givenUp("ends again and again", first);

@@ -33,7 +33,7 @@ final class DiskSpaceCheck {
         // Each image archive is stored three times: as the archive, as unpacked layers, and as the snapshots for
         // containers.
         long each = EACH_SERVER_BYTES + size(order.program()) + 3 * archives;
-        require(folder, order.servers() * each, "name another folder in MUSTER_STATE_HOME");
+        require(folder, order.servers() * each, "set MUSTER_STATE_HOME to another folder");
         if (!Files.isDirectory(K3sFolder.root())) {
             require(K3sFolder.root(), ROOT_BYTES, "make room there");
         }

@@ -16,7 +16,8 @@ import muster.lab.LabFolder;
  */
 final class K3sFolder {
 
-    private static final List<String> SCRIPTS = List.of("k3s-init.sh", "start-servers.sh", "create-rootfs.sh", "machine.sh");
+    private static final List<String> SCRIPTS =
+            List.of("k3s-init.sh", "start-servers.sh", "create-rootfs.sh", "machine.sh");
 
     private final LabFolder folder;
 

@@ -238,8 +238,8 @@ public final class K3sLab {
             if (Files.exists(folder.link())) {
                 String link =
                         Files.readString(folder.link(), StandardCharsets.UTF_8).strip();
-                LabProcess.Result swept =
-                        LabProcess.run(List.of("sh", "-c", K3sFolder.resource("cleanup-cgroups.sh"), "sweep", link), SWEEP_LIMIT);
+                LabProcess.Result swept = LabProcess.run(
+                        List.of("sh", "-c", K3sFolder.resource("cleanup-cgroups.sh"), "sweep", link), SWEEP_LIMIT);
                 if (!swept.ok()) {
                     throw new ClusterException(ErrorMessage.of(
                             "lab-not-deleted", "the lab was not removed completely: %s", swept.describe()));

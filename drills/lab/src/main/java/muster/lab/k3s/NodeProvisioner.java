@@ -95,7 +95,7 @@ final class NodeProvisioner {
         folder.put(folder.upper(name, "etc/hosts"), hosts());
         folder.put(
                 folder.upper(name, "etc/muster-lab/settings"),
-                "address=%s\ngateway=%s\n".formatted(server.address(), subnet.nobody()));
+                "address=%s\ngateway=%s\n".formatted(server.address(), subnet.unusedAddress()));
         Path settings = folder.upper(name, "etc/rancher/k3s/config.yaml");
         folder.put(settings, K3sSettings.of(server, servers, token));
         Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-------"));

@@ -78,7 +78,7 @@ final class NspawnMachines {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's first process cannot be read"), e);
+            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's init process cannot be read"), e);
         }
     }
 
@@ -102,7 +102,7 @@ final class NspawnMachines {
                         : "correct that, then repeat this command");
     }
 
-    /** Returns the lab's first process. All machines end with it. */
+    /** Returns the lab's init process. All machines end with it. */
     InitProcess first() {
         return bootstrap.first();
     }

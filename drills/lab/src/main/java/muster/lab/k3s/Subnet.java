@@ -58,7 +58,7 @@ record Subnet(int third, String tag) {
     }
 
     /** Returns an address that is not in use. */
-    String nobody() {
+    String unusedAddress() {
         return prefix() + ".254";
     }
 

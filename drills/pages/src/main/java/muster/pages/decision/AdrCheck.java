@@ -106,7 +106,7 @@ public final class AdrCheck {
             figures(
                     record,
                     new DecisionPage(basis, chosen.get(), folder.links()).text(),
-                    again(basis, chosen.get()),
+                    rewriteCommand(basis, chosen.get()),
                     problems);
             later(record, basis, chosen.get(), problems);
         } catch (UserException e) {
@@ -167,7 +167,7 @@ public final class AdrCheck {
     }
 
     /** Returns the command that writes the record from its runs again. */
-    private static Suggestion again(DecisionBasis basis, DecisionOption chosen) {
+    private static Suggestion rewriteCommand(DecisionBasis basis, DecisionOption chosen) {
         return chosen.equals(OptionChoice.byFigures(basis))
                 ? basis.command()
                 : Suggestion.of("%s --use %s", basis.command(), chosen.name());

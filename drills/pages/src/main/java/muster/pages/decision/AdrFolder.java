@@ -67,7 +67,7 @@ public record AdrFolder(Path path, Path runs) {
         List<AdrFile> records = records();
         Optional<AdrFile> replaced = supersedes == null ? Optional.empty() : Optional.of(find(records, supersedes));
         Optional<AdrFile> same = records.stream()
-                .filter(record -> record.isCurrent() && asks(record, basis))
+                .filter(record -> record.isCurrent() && hasSameQuestion(record, basis))
                 .filter(record -> !replaced.equals(Optional.of(record)))
                 .findFirst();
         boolean sameRuns = same.isPresent()
@@ -146,7 +146,7 @@ public record AdrFolder(Path path, Path runs) {
                         page.text());
     }
 
-    private static boolean asks(AdrFile record, DecisionBasis basis) {
+    private static boolean hasSameQuestion(AdrFile record, DecisionBasis basis) {
         String question = Markdown.escape(basis.decision().question(basis.site()));
         return record.generated().lines().anyMatch(question::equals);
     }

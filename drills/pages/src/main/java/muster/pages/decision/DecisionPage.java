@@ -10,6 +10,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.OptionFigure.Kind;
 import muster.pages.decision.RunOptions.OptionCommand;
+import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 
 /** Writes the part of a decision record that comes from runs. The same runs and choice give the same text. */
@@ -47,13 +48,13 @@ final class DecisionPage {
     private record RunLine(String run, String link, String report, String sentence) {}
 
     /** One figure of one option, with the link to the report that has it. */
-    private record Cited(String option, String text, String link) {}
+    private record CitedFigure(String option, String text, String link) {}
 
     /** One figure in which the options differ. */
-    private record Driver(String title, Cited best, Cited worst) {}
+    private record Driver(String title, CitedFigure best, CitedFigure worst) {}
 
     /** What the choice costs or saves. */
-    private record Consequence(String verdict, String title, Cited figure, List<Cited> better) {}
+    private record Consequence(String verdict, String title, CitedFigure figure, List<CitedFigure> better) {}
 
     /** One limit of the decision. */
     private record Limit(String title, String text) {}
@@ -91,7 +92,7 @@ final class DecisionPage {
         return new RunLine(
                 run.run(),
                 link(run.run()),
-                "%s/%s/report.html".formatted(runs, run.run()),
+                PageFile.href("%s/%s/report.html".formatted(runs, run.run())),
                 run.findings().sentence());
     }
 
@@ -112,8 +113,8 @@ final class DecisionPage {
                             .most()))
                     .toList();
             if (!ranked.isEmpty()) {
-                Cited best = worst(ranked.getFirst(), kind).orElseThrow();
-                Cited worst = worst(ranked.getLast(), kind).orElseThrow();
+                CitedFigure best = worst(ranked.getFirst(), kind).orElseThrow();
+                CitedFigure worst = worst(ranked.getLast(), kind).orElseThrow();
                 if (!best.text().equals(worst.text())) {
                     drivers.add(new Driver(kind.title(), best, worst));
                 }
@@ -129,7 +130,7 @@ final class DecisionPage {
             if (own.isEmpty()) {
                 continue;
             }
-            List<Cited> better = basis.options().stream()
+            List<CitedFigure> better = basis.options().stream()
                     .filter(option -> OptionChoice.worst(basis, option, kind)
                             .filter(other ->
                                     OptionChoice.isClearlyWorse(kind, own.get().most(), other.most()))
@@ -145,9 +146,9 @@ final class DecisionPage {
         return consequences;
     }
 
-    private Optional<Cited> worst(DecisionOption option, Kind kind) {
+    private Optional<CitedFigure> worst(DecisionOption option, Kind kind) {
         return OptionChoice.worstRun(basis, option, kind)
-                .map(measured -> new Cited(
+                .map(measured -> new CitedFigure(
                         option.name(), measured.figure(kind).orElseThrow().text(), link(measured.run())));
     }
 

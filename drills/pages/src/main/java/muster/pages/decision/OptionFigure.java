@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.check.Quantities;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Accounts;
+import muster.engine.report.Findings.WriteCounts;
 
 /**
  * What an option costs, as one run measured it. A larger value is worse. The true value lies between the two bounds.
@@ -43,7 +43,7 @@ record OptionFigure(Kind kind, long least, long most) {
     /** Returns the figures of a whole run. Those that it did not measure are missing. */
     static List<OptionFigure> of(Findings findings) {
         List<OptionFigure> figures = new ArrayList<>();
-        Accounts accounts = findings.accounts();
+        WriteCounts accounts = findings.accounts();
         if (accounts.readBack()) {
             figures.add(exactly(Kind.MISSING_WRITES, accounts.lost() + accounts.diverged()));
         }

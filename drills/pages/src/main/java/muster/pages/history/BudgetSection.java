@@ -21,7 +21,7 @@ record BudgetSection(String text, LinkedTable table) {
                         Entry.text(spending.drill().isEmpty() ? "all drills" : spending.drill()),
                         Entry.text(spending.site()),
                         Entry.text(Quantities.grouped(spending.runs()))
-                                .noted(
+                                .withNote(
                                         spending.unmeasured() == 0
                                                 ? ""
                                                 : "%d not measured".formatted(spending.unmeasured())),

@@ -62,7 +62,7 @@ public record DrillHistory(String drill, String title, String site, List<PastRun
     }
 
     /** True if a run measured the figure. Diverged writes must also have occurred, because most stores cannot diverge. */
-    static boolean matters(Indicator indicator, List<PastRun> runs) {
+    static boolean wasMeasured(Indicator indicator, List<PastRun> runs) {
         long least = indicator == Indicator.DIVERGED_WRITES ? 1 : 0;
         return runs.stream()
                 .flatMap(run -> run.measurement(indicator).stream())
@@ -75,7 +75,7 @@ public record DrillHistory(String drill, String title, String site, List<PastRun
         }
         List<PastRun> compared = comparable(runs);
         return Arrays.stream(Indicator.values())
-                .filter(indicator -> matters(indicator, runs))
+                .filter(indicator -> wasMeasured(indicator, runs))
                 .map(indicator -> Trend.of(
                         indicator,
                         compared.stream()

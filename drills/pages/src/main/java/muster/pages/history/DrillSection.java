@@ -53,7 +53,7 @@ record DrillSection(
 
     static DrillSection of(String id, DrillHistory drill, @Nullable BudgetReport budget) {
         List<Indicator> indicators = Arrays.stream(Indicator.values())
-                .filter(indicator -> DrillHistory.matters(indicator, drill.runs()))
+                .filter(indicator -> DrillHistory.wasMeasured(indicator, drill.runs()))
                 .toList();
         List<PastRun> runs = drill.runs();
         int shown = Math.min(SHOWN, runs.size());
@@ -78,7 +78,7 @@ record DrillSection(
             default -> "? ";
         };
         return Entry.styled(grade + run.verdict(), "verdict " + run.verdict())
-                .noted(run.exit() > PastRun.LAST_JUDGED_EXIT ? run.ended() : "");
+                .withNote(run.exit() > PastRun.LAST_JUDGED_EXIT ? run.ended() : "");
     }
 
     static Entry value(PastRun run, Indicator indicator) {
@@ -167,11 +167,11 @@ record DrillSection(
                         .toList());
         for (PastRun run : runs) {
             List<Entry> cells = new ArrayList<>();
-            cells.add(Entry.styled(HistoryView.time(run.started()), "value").noted(run.servers()));
+            cells.add(Entry.styled(HistoryView.time(run.started()), "value").withNote(run.servers()));
             cells.add(verdict(run));
             for (Indicator indicator : indicators) {
                 String note = budget == null || indicator != Indicator.WRITE_OUTAGE ? "" : spent(budget, run);
-                cells.add(value(run, indicator).noted(note));
+                cells.add(value(run, indicator).withNote(note));
             }
             cells.add(Entry.links(run.files().stream()
                     .map(file -> Entry.link(

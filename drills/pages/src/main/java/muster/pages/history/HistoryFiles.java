@@ -73,11 +73,11 @@ public final class HistoryFiles {
             unreadable.add(new UnreadableRun(
                     name(path),
                     Files.exists(run.journal()) ? "no report was written" : "it has neither a journal nor a report",
-                    again(run)));
+                    repairHint(run)));
         } catch (IOException e) {
             unreadable.add(new UnreadableRun(name(path), why(e), allow(run.report("json"))));
         } catch (IllegalArgumentException e) {
-            unreadable.add(new UnreadableRun(name(path), "report.json: " + e.getMessage(), again(run)));
+            unreadable.add(new UnreadableRun(name(path), "report.json: " + e.getMessage(), repairHint(run)));
         }
     }
 
@@ -93,7 +93,7 @@ public final class HistoryFiles {
     }
 
     /** Returns how to restore a missing report. The journal is enough to write it again. */
-    private String again(RunFolder run) {
+    private String repairHint(RunFolder run) {
         return Files.exists(run.journal())
                 ? Suggestion.of("muster report %s", name(run.path())).text()
                 : "restore the folder from a copy, or delete it";

@@ -73,7 +73,7 @@ record HistoryView(
     private static List<Entry> latest(String id, DrillHistory drill) {
         PastRun newest = drill.newest();
         return List.of(
-                Entry.link(drill.title(), "#" + id).noted(drill.drill()),
+                Entry.link(drill.title(), "#" + id).withNote(drill.drill()),
                 Entry.text(drill.site()),
                 DrillSection.verdict(newest),
                 Entry.styled(time(newest.started()), "value"),

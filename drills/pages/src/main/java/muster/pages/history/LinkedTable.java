@@ -43,7 +43,7 @@ record LinkedTable(String title, List<String> columns, List<Line> rows) {
             return new Entry("", "", "", "", "", links);
         }
 
-        Entry noted(String more) {
+        Entry withNote(String more) {
             return new Entry(label, text, href, more, css, links);
         }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import muster.pages.markup.PageFile;
 
 /**
  * What a week's log says about the runs of that week.
@@ -91,7 +92,7 @@ record LogEntry(String week, LocalDate monday, LocalDate sunday, List<Row> runs,
                         .map(run -> new Row(
                                 DAY.format(LocalDate.ofInstant(run.started(), zone)),
                                 run.title(),
-                                "%s/%s/report.html".formatted(reports, run.run()),
+                                PageFile.href("%s/%s/report.html".formatted(reports, run.run())),
                                 run.sentence(),
                                 gaveUp(run)))
                         .toList(),

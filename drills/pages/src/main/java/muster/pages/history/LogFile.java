@@ -70,7 +70,7 @@ public final class LogFile {
         String old = Files.readString(file, StandardCharsets.UTF_8);
         if (!MarkedText.GENERATED.isIn(old)) {
             throw new UserException(
-                    ErrorMessage.of("foreign-file", "%s has no part of Muster's any more, and stays as it is", file),
+                    ErrorMessage.of("foreign-file", "%s no longer has a generated section; it was not changed", file),
                     "put the lines \"<!-- muster: begin -->\" and \"<!-- muster: end -->\" where that part belongs");
         }
         return MarkedText.GENERATED.replace(old, marker -> text);

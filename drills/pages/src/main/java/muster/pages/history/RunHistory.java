@@ -31,16 +31,16 @@ public record RunHistory(
     public static final String SCHEMA = "muster.history/1";
 
     /** A drill on a site. */
-    private record Place(String drill, String site) {}
+    private record DrillAtSite(String drill, String site) {}
 
     /** Creates the history from runs and exams in any order. */
     static RunHistory of(Instant written, List<PastRun> runs, List<ExamRecord> exams, List<UnreadableRun> unreadable) {
-        Map<Place, List<PastRun>> places = runs.stream()
+        Map<DrillAtSite, List<PastRun>> places = runs.stream()
                 .sorted(Comparator.comparing(PastRun::started)
                         .thenComparing(PastRun::run)
                         .reversed())
                 .collect(Collectors.groupingBy(
-                        run -> new Place(run.drill(), run.site()), LinkedHashMap::new, Collectors.toList()));
+                        run -> new DrillAtSite(run.drill(), run.site()), LinkedHashMap::new, Collectors.toList()));
         return new RunHistory(
                 SCHEMA,
                 written,
@@ -53,7 +53,7 @@ public record RunHistory(
     }
 
     /** Returns a copy that includes the use of an error budget. */
-    public RunHistory against(ErrorBudget declared) {
+    public RunHistory withBudget(ErrorBudget declared) {
         return new RunHistory(schema, written, drills, BudgetReport.of(declared, written, drills), exams, unreadable);
     }
 

@@ -2,7 +2,7 @@ package muster.pages.picture;
 
 import java.util.List;
 import muster.engine.history.Terminology;
-import muster.engine.report.Findings.Stretch;
+import muster.engine.report.Findings.RolePeriod;
 
 /** Draws a lane for each member, with its role over time. */
 final class LanePicture {
@@ -58,14 +58,14 @@ final class LanePicture {
                     Svg.number(y + BAR / 2),
                     "class",
                     "rule");
-            for (Stretch stretch : row.lane().stretches()) {
+            for (RolePeriod stretch : row.lane().stretches()) {
                 bar(svg, stretch, row.terms(), y);
             }
             y += PITCH;
         }
     }
 
-    private void bar(Svg svg, Stretch stretch, Terminology terms, double y) {
+    private void bar(Svg svg, RolePeriod stretch, Terminology terms, double y) {
         if (stretch.toNanos() < injectionContext.axis().fromNanos()
                 || stretch.fromNanos() > injectionContext.axis().toNanos()) {
             return;

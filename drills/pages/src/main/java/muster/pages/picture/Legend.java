@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import muster.engine.history.OperationList;
-import muster.engine.report.Findings.Stretch;
+import muster.engine.report.Findings.RolePeriod;
 
 /** Explains the patterns and marks that the picture contains. */
 final class Legend {
@@ -82,7 +82,7 @@ final class Legend {
         Map<RolePattern, Set<String>> parts = new EnumMap<>(RolePattern.class);
         for (PictureFrame.Row row : injectionContext.rows()) {
             row.lane().stretches().stream()
-                    .map(Stretch::state)
+                    .map(RolePeriod::state)
                     .map(RolePattern::of)
                     .forEach(part -> parts.computeIfAbsent(part, none -> new LinkedHashSet<>())
                             .add(part.label(row.terms())));

@@ -14,7 +14,7 @@ import muster.engine.history.OperationList;
 import muster.engine.history.Prediction;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Gap;
-import muster.engine.report.Findings.Stretch;
+import muster.engine.report.Findings.RolePeriod;
 import muster.engine.report.Report;
 
 /**
@@ -49,7 +49,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         return LongStream.concat(
                         report.findings().lanes().stream()
                                 .flatMap(lane -> lane.stretches().stream())
-                                .mapToLong(Stretch::fromNanos),
+                                .mapToLong(RolePeriod::fromNanos),
                         IntStream.range(0, calls.size()).mapToLong(calls::dueNanos))
                 .min()
                 .orElse(0);
@@ -203,7 +203,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
 
     private static String parts(PictureFrame.Row row) {
         List<String> parts = new ArrayList<>();
-        for (Stretch stretch : row.lane().stretches()) {
+        for (RolePeriod stretch : row.lane().stretches()) {
             String label = RolePattern.of(stretch.state()).label(row.terms());
             if (parts.isEmpty() || !parts.getLast().equals(label)) {
                 parts.add(label);

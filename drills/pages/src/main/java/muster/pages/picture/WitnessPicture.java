@@ -10,7 +10,7 @@ import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import muster.engine.history.Outcome;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
 import muster.engine.report.Report;
 
 /**
@@ -32,7 +32,7 @@ public record WitnessPicture(Report report, List<Operation> calls) {
         Findings findings = report.findings();
         Set<Long> named = Stream.concat(
                         findings.verdicts().stream()
-                                .map(Judged::witness)
+                                .map(CheckResult::witness)
                                 .flatMap(List::stream)
                                 .flatMap(
                                         line -> NUMBERED.matcher(line).results().map(WitnessPicture::number)),

@@ -11,7 +11,7 @@ import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
 
 /**
- * A command as it stands on a page.
+ * A command as a page shows it.
  *
  * @param line the number of its first line, from 1
  * @param section the heading above it

@@ -32,7 +32,7 @@ public enum SiteKind {
     }
 
     /** Returns the kind of site for which a drill's page is useful to most operators. */
-    public static SiteKind usual(Drill drill) {
+    public static SiteKind defaultFor(Drill drill) {
         return drill.store().equals("postgres") && !needsKubernetes(drill) ? hosts : k3s;
     }
 
@@ -43,7 +43,7 @@ public enum SiteKind {
 
     /** Returns the kind of site on which a run took place. */
     public static SiteKind ofRun(Drill drill, Findings findings) {
-        return findings.facts().site().equals(lab.name()) ? lab : usual(drill);
+        return findings.facts().site().equals(lab.name()) ? lab : defaultFor(drill);
     }
 
     /** Returns whether a drill can run only in Kubernetes. */

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.check.CheckFigures;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
 import muster.engine.report.Report;
 
 /** The section with the detailed counts of checks, with one table for each check that has them. */
 final class CheckDetailSection {
 
-    private final List<Judged> verdicts;
+    private final List<CheckResult> verdicts;
 
     CheckDetailSection(Report report) {
         this.verdicts = report.findings().verdicts();
@@ -19,8 +19,8 @@ final class CheckDetailSection {
     List<Section> sections() {
         List<PageBlock> tables = verdicts.stream()
                 .filter(judged -> judged.counts() != null)
-                .<PageBlock>map(
-                        judged -> new PageBlock.Shown(table(judged.check(), Objects.requireNonNull(judged.counts()))))
+                .<PageBlock>map(judged ->
+                        new PageBlock.TableBlock(table(judged.check(), Objects.requireNonNull(judged.counts()))))
                 .toList();
         return tables.isEmpty() ? List.of() : List.of(new Section("counts", "What the checks counted", tables));
     }

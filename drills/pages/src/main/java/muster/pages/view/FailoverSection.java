@@ -33,14 +33,14 @@ final class FailoverSection {
     private Section phases() {
         List<PageBlock> blocks = new ArrayList<>();
         if (findings.phases().isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("Nothing was broken, so there are no phases."));
+            blocks.add(new PageBlock.Paragraph("No fault was injected, so there are no phases."));
             return new Section("phases", "Phases", blocks);
         }
         blocks.add(new PageBlock.Paragraph(
                 "Counted from the injection. Each is an interval: it happened not before the first figure and"
                         + " not after the second."));
-        blocks.add(new PageBlock.Drawn(PageBlock.Figure.OUTAGE));
-        blocks.add(new PageBlock.Shown(phases(findings)));
+        blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.OUTAGE));
+        blocks.add(new PageBlock.TableBlock(phases(findings)));
         return new Section("phases", "Phases", blocks);
     }
 
@@ -82,7 +82,7 @@ final class FailoverSection {
                                 "Missing are acknowledged writes that are not in the store; what a write took is the"
                                         + " median before the fault; the last column ends with the first write that was"
                                         + " acknowledged after the order to promote."),
-                        new PageBlock.Shown(table.build())));
+                        new PageBlock.TableBlock(table.build())));
     }
 
     private Section prediction() {
@@ -93,7 +93,9 @@ final class FailoverSection {
                 findings.prediction().measured(),
                 findings.prediction().fits());
         return new Section(
-                "prediction", "The prediction beside the measurement", List.of(new PageBlock.Shown(table.build())));
+                "prediction",
+                "The prediction beside the measurement",
+                List.of(new PageBlock.TableBlock(table.build())));
     }
 
     private Section elections() {
@@ -121,7 +123,7 @@ final class FailoverSection {
         for (LeaderPeriod term : elections.leaders()) {
             table.row(term.leader(), Long.toString(term.term()), since(term.fromNanos()), since(term.toNanos()));
         }
-        blocks.add(new PageBlock.Shown(table.build()));
+        blocks.add(new PageBlock.TableBlock(table.build()));
         return new Section("elections", terms.leaderChangesTitle(), blocks);
     }
 

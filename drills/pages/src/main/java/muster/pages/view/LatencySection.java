@@ -34,14 +34,14 @@ final class LatencySection {
         blocks.add(new PageBlock.Paragraph(
                 "From the last acknowledgement before to the first one after, widened by Muster's own pauses at both ends."
                         + " Reads and writes apart; a client or endpoint may wait longer than all of them together."));
-        blocks.add(new PageBlock.Shown(gaps("Over all", "all")));
+        blocks.add(new PageBlock.TableBlock(gaps("Over all", "all")));
         PageTable endpoints = gaps("For each endpoint", "endpoint");
         if (!endpoints.rows().isEmpty()) {
-            blocks.add(new PageBlock.Shown(endpoints));
+            blocks.add(new PageBlock.TableBlock(endpoints));
         }
         PageTable clients = gaps("For each client", "client");
         if (!clients.rows().isEmpty()) {
-            blocks.add(new PageBlock.Shown(clients));
+            blocks.add(new PageBlock.TableBlock(clients));
         }
         return blocks;
     }
@@ -116,7 +116,7 @@ final class LatencySection {
         }
         PageTable traffic = table.build();
         if (!traffic.rows().isEmpty()) {
-            blocks.add(new PageBlock.Shown(traffic));
+            blocks.add(new PageBlock.TableBlock(traffic));
         }
         return blocks;
     }

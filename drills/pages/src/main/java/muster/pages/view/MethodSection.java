@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.history.RunFacts;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Instrument;
-import muster.engine.report.Findings.Spacing;
+import muster.engine.report.Findings.PollInterval;
+import muster.engine.report.Findings.Precision;
 import muster.engine.report.Report;
 import muster.pages.runbook.RunbookGuide;
 import muster.pages.runbook.RunbookRecording;
@@ -38,7 +38,9 @@ final class MethodSection {
         List<Section> sections = new ArrayList<>();
         sections.add(new Section("method", "How it was measured", instrument()));
         sections.add(new Section(
-                "chronicle", "What happened, in order", List.of(new PageBlock.Folded(JournalSection.of(report)))));
+                "chronicle",
+                "What happened, in order",
+                List.of(new PageBlock.CollapsedTable(JournalSection.of(report)))));
         if (!advice().isEmpty()) {
             sections.add(new Section("runbook", "In a real incident", advice()));
         }
@@ -64,7 +66,7 @@ final class MethodSection {
 
     private List<PageBlock> instrument() {
         Findings findings = report.findings();
-        Instrument instrument = findings.instrument();
+        Precision instrument = findings.instrument();
         PageTable.Builder table = new PageTable.Builder(
                 "", Column.describe("Figure"), Column.figures("Value"), Column.describe("Meaning"));
         table.row(
@@ -83,14 +85,14 @@ final class MethodSection {
                 "calls not sent",
                 Quantities.grouped(instrument.shed()),
                 "were due, and too many others were in flight");
-        for (Spacing spacing : instrument.viewSpacingNanos()) {
+        for (PollInterval spacing : instrument.viewSpacingNanos()) {
             table.row(
                     "%s was asked every".formatted(spacing.member()),
                     measured(spacing.medianNanos()),
                     "median during the fault, of %s times".formatted(Quantities.grouped(spacing.count())));
         }
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Shown(table.build()));
+        blocks.add(new PageBlock.TableBlock(table.build()));
         if (!instrument.lines().isEmpty()) {
             blocks.add(new PageBlock.Lines(instrument.lines()));
         }
@@ -110,7 +112,7 @@ final class MethodSection {
         facts.members()
                 .forEach(member -> members.row(
                         member.name(), member.node(), member.client().toString()));
-        blocks.add(new PageBlock.Shown(members.build()));
+        blocks.add(new PageBlock.TableBlock(members.build()));
         if (attachments.command() != null) {
             blocks.add(new PageBlock.Quoted(new PageBlock.Code("Typed", "sh", attachments.command())));
         }

@@ -9,10 +9,10 @@ public sealed interface PageBlock {
     record Paragraph(String paragraph) implements PageBlock {}
 
     /** A table. */
-    record Shown(PageTable table) implements PageBlock {}
+    record TableBlock(PageTable table) implements PageBlock {}
 
     /** A table that is collapsed initially, if the format supports this. */
-    record Folded(PageTable folded) implements PageBlock {}
+    record CollapsedTable(PageTable folded) implements PageBlock {}
 
     /** A list. */
     record Lines(List<String> lines) implements PageBlock {}
@@ -24,7 +24,7 @@ public sealed interface PageBlock {
     record Linked(List<Link> links) implements PageBlock {}
 
     /** A picture. Formats without pictures omit it. */
-    record Drawn(Figure figure) implements PageBlock {}
+    record PictureBlock(Figure figure) implements PageBlock {}
 
     /** Markdown text with its own heading. */
     record Marked(Fact markdown) implements PageBlock {}

@@ -5,7 +5,7 @@ import muster.engine.check.Quantities;
 import muster.engine.history.OperationList;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
-import muster.engine.report.Findings.Stretch;
+import muster.engine.report.Findings.RolePeriod;
 import muster.engine.report.Report;
 import muster.pages.picture.RolePattern;
 
@@ -47,7 +47,7 @@ final class PictureTables {
     }
 
     private static void stretches(PageTable.Builder table, String name, Lane lane, long zeroNanos) {
-        for (Stretch stretch : lane.stretches()) {
+        for (RolePeriod stretch : lane.stretches()) {
             table.row(
                     name,
                     RolePattern.of(stretch.state()).label(),

@@ -11,7 +11,7 @@ import muster.engine.history.Member;
 import muster.engine.history.RunFacts;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
 import muster.engine.report.Report;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ public record ReportView(
                                 timers.heartbeat().toMillis(), timers.election().toMillis());
     }
 
-    private static List<PageTable> expectations(List<Judged> verdicts) {
+    private static List<PageTable> expectations(List<CheckResult> verdicts) {
         if (verdicts.isEmpty()) {
             return List.of();
         }
@@ -109,7 +109,7 @@ public record ReportView(
                 Column.describe("Verdict"),
                 Column.describe("Measured"),
                 Column.describe("Allowed"));
-        for (Judged judged : verdicts) {
+        for (CheckResult judged : verdicts) {
             table.row(
                     table.cell(0, judged.check(), "", ""),
                     table.cell(

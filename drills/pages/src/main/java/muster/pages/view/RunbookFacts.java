@@ -10,9 +10,9 @@ import muster.engine.history.Event;
 import muster.engine.history.Evidence.FaultRecord;
 import muster.engine.history.Terminology;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Accounts;
 import muster.engine.report.Findings.Gap;
 import muster.engine.report.Findings.LongestCall;
+import muster.engine.report.Findings.WriteCounts;
 import muster.engine.report.Report;
 
 /**
@@ -132,7 +132,7 @@ public final class RunbookFacts {
 
     /** Describes the outcome of all writes in one sentence. */
     public String writes() {
-        Accounts accounts = findings.accounts();
+        WriteCounts accounts = findings.accounts();
         String sent = "%s: %s acknowledged%s, %s refused, %s left unknown"
                 .formatted(
                         Quantities.count(accounts.attempted(), "write"),
@@ -160,7 +160,7 @@ public final class RunbookFacts {
     }
 
     private String lost() {
-        Accounts accounts = findings.accounts();
+        WriteCounts accounts = findings.accounts();
         return accounts.readBack() ? Quantities.grouped(accounts.lost()) : "not known: they were not read back";
     }
 

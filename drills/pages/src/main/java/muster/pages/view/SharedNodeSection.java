@@ -7,8 +7,8 @@ import muster.engine.check.Quantities;
 import muster.engine.history.Interval;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Gap;
-import muster.engine.report.Findings.Moment;
 import muster.engine.report.Findings.SecondaryFindings;
+import muster.engine.report.Findings.TimelineEntry;
 import muster.engine.report.Report;
 
 /** The sections about secondary workloads: a common timeline of all stores, and the effects on each secondary store. */
@@ -32,14 +32,14 @@ final class SharedNodeSection {
     private List<PageBlock> timeline() {
         PageTable.Builder table = new PageTable.Builder(
                 "", Column.figures("When"), Column.describe("Of"), Column.describe("What happened"));
-        for (Moment moment : findings.timeline()) {
+        for (TimelineEntry moment : findings.timeline()) {
             table.row(IntervalText.span(moment.at()), moment.of(), moment.text());
         }
         return List.of(
                 new PageBlock.Paragraph(
                         "Counted from the injection, by one clock. Where there are two figures, it happened not before the"
                                 + " first and not after the second."),
-                new PageBlock.Shown(table.build()));
+                new PageBlock.TableBlock(table.build()));
     }
 
     private List<PageBlock> secondary() {
@@ -68,8 +68,8 @@ final class SharedNodeSection {
                     table.cell(4, lost(secondary), "", "figure"),
                     table.cell(5, secondary.shares(), "", ""));
         }
-        blocks.add(new PageBlock.Shown(table.build()));
-        findings.secondary().forEach(each -> blocks.add(new PageBlock.Shown(each(each))));
+        blocks.add(new PageBlock.TableBlock(table.build()));
+        findings.secondary().forEach(each -> blocks.add(new PageBlock.TableBlock(each(each))));
         return blocks;
     }
 
@@ -117,7 +117,7 @@ final class SharedNodeSection {
     }
 
     private static String lost(SecondaryFindings secondary) {
-        Findings.Accounts accounts = secondary.accounts();
+        Findings.WriteCounts accounts = secondary.accounts();
         return accounts.readBack()
                 ? "%s of %s"
                         .formatted(

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import muster.engine.check.Quantities;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Accounts;
-import muster.engine.report.Findings.Judged;
+import muster.engine.report.Findings.CheckResult;
+import muster.engine.report.Findings.WriteCounts;
 import muster.engine.report.Report;
 
 /** The sections about the outcome of all writes, and about the evidence for violations. */
@@ -23,7 +23,7 @@ final class WriteSection {
     List<Section> sections() {
         List<Section> sections = new ArrayList<>();
         sections.add(new Section("writes", "Every write accounted for", accounts()));
-        List<Judged> broken = findings.verdicts().stream()
+        List<CheckResult> broken = findings.verdicts().stream()
                 .filter(judged -> !judged.witness().isEmpty())
                 .toList();
         if (!broken.isEmpty()) {
@@ -33,7 +33,7 @@ final class WriteSection {
     }
 
     private List<PageBlock> accounts() {
-        Accounts accounts = findings.accounts();
+        WriteCounts accounts = findings.accounts();
         PageTable.Builder table = new PageTable.Builder(
                 "", Column.describe("Account"), Column.figures("Writes"), Column.describe("Meaning"));
         entry(table, "attempted", accounts.attempted(), "were sent");
@@ -54,7 +54,7 @@ final class WriteSection {
         entry(table, "unknown", accounts.unknown(), "perhaps applied: the client got no answer");
         if (!accounts.readBack()) {
             return List.of(
-                    new PageBlock.Shown(table.build()),
+                    new PageBlock.TableBlock(table.build()),
                     new PageBlock.Paragraph(
                             "The store was not read back after recovery: what was found, lost, resurrected or"
                                     + " duplicated is not known."));
@@ -68,19 +68,19 @@ final class WriteSection {
         entry(table, "resurrected", accounts.resurrected(), "refused, and in the store all the same");
         entry(table, "duplicated", accounts.duplicated(), "applied more than once");
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Shown(table.build()));
+        blocks.add(new PageBlock.TableBlock(table.build()));
         if (!accounts.salvages().isEmpty()) {
             blocks.add(new PageBlock.Paragraph("What existed only on the losing side was salvaged to %s."
                     .formatted(String.join(", ", accounts.salvages()))));
         }
         if (!accounts.missing().isEmpty()) {
-            blocks.add(new PageBlock.Shown(missing(accounts)));
+            blocks.add(new PageBlock.TableBlock(missing(accounts)));
         }
         return blocks;
     }
 
     /** Returns a table of missing writes, with the response, the client and the time. It contains at most the first {@link #MOST_IDS}. */
-    private PageTable missing(Accounts accounts) {
+    private PageTable missing(WriteCounts accounts) {
         long all = accounts.lost() + accounts.diverged();
         PageTable.Builder table = new PageTable.Builder(
                 all > MOST_IDS
@@ -110,17 +110,17 @@ final class WriteSection {
         table.row(name, Quantities.grouped(count), meaning);
     }
 
-    private List<PageBlock> violation(List<Judged> broken) {
+    private List<PageBlock> violation(List<CheckResult> broken) {
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(
                 new PageBlock.Paragraph("Moments in the lists count from the start of the run; the injection is at %s."
                         .formatted(Quantities.moment(findings.zeroNanos()))));
-        for (Judged judged : broken) {
+        for (CheckResult judged : broken) {
             blocks.add(new PageBlock.Paragraph(
                     "%s is %s: %s".formatted(judged.check(), judged.verdict().toUpperCase(Locale.ROOT), judged.why())));
             blocks.add(new PageBlock.Lines(judged.witness()));
         }
-        blocks.add(new PageBlock.Drawn(PageBlock.Figure.WITNESS));
+        blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.WITNESS));
         return blocks;
     }
 }

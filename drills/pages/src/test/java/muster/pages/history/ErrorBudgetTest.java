@@ -14,7 +14,7 @@ class ErrorBudgetTest {
     private static final ErrorBudget BUDGET = new ErrorBudget(99.9, 30);
 
     private static BudgetReport report(RunHistory history, ErrorBudget budget) {
-        return Objects.requireNonNull(history.against(budget).budget());
+        return Objects.requireNonNull(history.withBudget(budget).budget());
     }
 
     @Test

@@ -57,7 +57,7 @@ class HistoryPageTest {
         List<PastRun> runs = new ArrayList<>(PastRuns.runs(1000, 1100, 1050, 1020, 1500, 1600, 1550));
         runs.add(PastRuns.run("postgres-failover", "home", 0, 3000));
         RunHistory history = PastRuns.history(runs);
-        Document page = Dom.parse(HistoryPage.of(history.against(new ErrorBudget(99.9, 30))));
+        Document page = Dom.parse(HistoryPage.of(history.withBudget(new ErrorBudget(99.9, 30))));
         requireSelfContained(page);
         assertThat(Dom.all(page, "h1").getFirst().getTextContent())
                 .isEqualTo("2 of 2 drills hold. 1 figure got worse.");

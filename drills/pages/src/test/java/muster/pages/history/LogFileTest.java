@@ -61,4 +61,16 @@ class LogFileTest {
                 .hasFieldOrPropertyWithValue("code", "foreign-file");
         assertThat(file).hasContent("my own notes");
     }
+
+    @Test
+    void linkToAReport_worksWithSpacesInThePath() throws IOException {
+        Path log = LogFile.write(
+                RunHistory.of(PastRuns.NOW, PastRuns.runs(1_300), List.of(), List.of()),
+                LocalDate.ofInstant(PastRuns.FIRST, ZoneOffset.UTC),
+                ZoneOffset.UTC,
+                state.resolve("log"),
+                state.resolve("my runs (old)"));
+
+        assertThat(log).content().contains("](../my%20runs%20%28old%29/");
+    }
 }

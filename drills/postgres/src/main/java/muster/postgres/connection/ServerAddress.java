@@ -44,7 +44,7 @@ public final class ServerAddress {
      *
      * @param address an address without a password
      */
-    public static Optional<String> mistake(URI address) {
+    public static Optional<String> findInvalidParameter(URI address) {
         for (Map.Entry<String, String> parameter : parameters(address).entrySet()) {
             if (!PARAMETERS.contains(parameter.getKey())) {
                 return Optional.of("%s is none of %s".formatted(parameter.getKey(), String.join(", ", PARAMETERS)));

@@ -42,7 +42,7 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
                 .collect(Collectors.joining(", "));
     }
 
-    private enum Place {
+    private enum Category {
         TABLE(1),
         DEFINITION(2),
         OTHER_DATABASE(3),
@@ -51,7 +51,7 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
         /** A transaction that has several places is counted in that with the lowest rank. */
         private final int rank;
 
-        Place(int rank) {
+        Category(int rank) {
             this.rank = rank;
         }
     }
@@ -67,7 +67,7 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
 
         private final ServerSnapshot view;
         private final DivergedHistory branch;
-        private final Map<RelationFile, Place> places = new HashMap<>();
+        private final Map<RelationFile, Category> places = new HashMap<>();
         private final Set<Long> compared = new HashSet<>();
 
         /** @param branch the server's branch */
@@ -90,7 +90,7 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
                 while (row.next()) {
                     places.put(
                             new RelationFile(row.getBoolean(2) ? 0 : oid, row.getLong(1)),
-                            row.getBoolean(3) ? Place.DEFINITION : Place.TABLE);
+                            row.getBoolean(3) ? Category.DEFINITION : Category.TABLE);
                 }
             }
         }
@@ -115,27 +115,27 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
                 branch.extensionCommits().filter(xid -> !found.contains(xid)).forEach(unexplained::put);
                 return new Result(
                         new CommitAccount(
-                                count(found, Place.TABLE),
-                                count(found, Place.DEFINITION),
-                                count(found, Place.OTHER_DATABASE),
-                                count(found, Place.DISCARDED),
+                                count(found, Category.TABLE),
+                                count(found, Category.DEFINITION),
+                                count(found, Category.OTHER_DATABASE),
+                                count(found, Category.DISCARDED),
                                 Math.toIntExact(branch.transactions() - found.size())),
                         unexplained.size());
             }
         }
 
-        private Optional<Place> place(RelationFile file) {
-            Place known = places.get(file);
+        private Optional<Category> place(RelationFile file) {
+            Category known = places.get(file);
             if (known != null) {
                 return Optional.of(known);
             }
             if (compared.contains(file.database())) {
-                return Optional.of(Place.DISCARDED);
+                return Optional.of(Category.DISCARDED);
             }
-            return view.oids().containsValue(file.database()) ? Optional.of(Place.OTHER_DATABASE) : Optional.empty();
+            return view.oids().containsValue(file.database()) ? Optional.of(Category.OTHER_DATABASE) : Optional.empty();
         }
 
-        private static int count(DiskTable found, Place place) {
+        private static int count(DiskTable found, Category place) {
             return Math.toIntExact(
                     found.keys().filter(xid -> found.get(xid, 0) == place.rank).count());
         }

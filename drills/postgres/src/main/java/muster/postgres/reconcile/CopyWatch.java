@@ -64,7 +64,7 @@ final class CopyWatch implements AutoCloseable {
     private long free() throws InterruptedException {
         List<DiskSpace> spaces = node.space();
         if (spaces.isEmpty()) {
-            throw new IllegalArgumentException("the scripts of an earlier version do not tell the free space");
+            throw new IllegalArgumentException("the scripts of an earlier version do not report the free space");
         }
         return spaces.getFirst().free();
     }
@@ -73,7 +73,7 @@ final class CopyWatch implements AutoCloseable {
         try {
             return node.room().needed();
         } catch (ClusterException | UserException e) {
-            // On plain hosts, only a running server tells its size.
+            // On plain hosts, only a running server reports its size.
             return 0;
         }
     }

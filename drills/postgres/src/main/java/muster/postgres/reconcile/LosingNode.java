@@ -22,7 +22,7 @@ public interface LosingNode {
     List<DiskSpace> space() throws InterruptedException;
 
     /** Returns whether the machine has room for a full copy of the server's data. Read-only. */
-    Room room() throws InterruptedException;
+    CopySpace room() throws InterruptedException;
 
     /** Shuts the server down cleanly. Does nothing if it is not running. */
     String stop() throws InterruptedException;
@@ -63,9 +63,9 @@ public interface LosingNode {
      * @param needed the size of the copy in bytes; 0 if the file system shares blocks between copies
      * @param free the free space in bytes
      */
-    record Room(long needed, long free) {
+    record CopySpace(long needed, long free) {
         /** True if the copy fits. */
-        public boolean enough() {
+        public boolean fits() {
             return needed <= free;
         }
 

@@ -140,7 +140,7 @@ final class Preconditions {
             throw new UserException(
                     ErrorMessage.of(
                             "no-replication-slot",
-                            "%s has no replication slot for %s and can make none: %s of %s are used",
+                            "%s has no replication slot for %s and cannot create one: %s of %s are used",
                             winner,
                             loser,
                             used,

@@ -20,7 +20,7 @@ public sealed interface ReconcileEntry {
      * @param preconditions the prerequisites of pg_rewind at that time
      */
     @JsonTypeName("begun")
-    record Begun(
+    record Started(
             String name,
             @JsonProperty("incarnation") String instanceId,
             String winner,
@@ -29,7 +29,7 @@ public sealed interface ReconcileEntry {
             SplitBrainReport findings,
             List<Precondition> preconditions)
             implements ReconcileEntry {
-        public Begun {
+        public Started {
             preconditions = List.copyOf(preconditions);
         }
     }

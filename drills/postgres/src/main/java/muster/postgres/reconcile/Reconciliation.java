@@ -78,7 +78,7 @@ public final class Reconciliation {
         Instant now = Instant.now();
         return StepJournal.begin(
                 root,
-                new ReconcileEntry.Begun(
+                new ReconcileEntry.Started(
                         NAME.format(now),
                         instanceId,
                         winner,
@@ -195,14 +195,14 @@ public final class Reconciliation {
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
             text = salvage(survey, journal);
         }
-        LosingNode.Room room = node.room();
+        LosingNode.CopySpace room = node.room();
         requireConsent(
                 journal,
-                room.enough() ? List.of() : List.of(withoutCopy(journal.begun().loser(), room)));
+                room.fits() ? List.of() : List.of(withoutCopy(journal.begun().loser(), room)));
         return text;
     }
 
-    private static Unsalvageable withoutCopy(String server, LosingNode.Room room) {
+    private static Unsalvageable withoutCopy(String server, LosingNode.CopySpace room) {
         return new Unsalvageable(Unsalvageable.Kind.NO_COPY, "", server, true, room.describe(), List.of(server));
     }
 

@@ -169,7 +169,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
         if (state.equals("42501")) {
             return new UserException(
                     ErrorMessage.of("server-unreachable", "%s", text),
-                    "name a superuser: its WAL and all its rows are read",
+                    "connect as a superuser: Muster reads the WAL and all rows",
                     error);
         }
         return new ClusterException(ErrorMessage.of("server-unreachable", "%s", text), error);

@@ -194,7 +194,7 @@ public final class SplitBrain {
                 throw new UserException(
                         ErrorMessage.of(
                                 "another-cluster",
-                                "%s and %s are of different clusters: their system identifiers are %s and %s",
+                                "%s and %s belong to different clusters: their system identifiers are %s and %s",
                                 first.name(),
                                 other.name(),
                                 first.systemIdentifier(),
@@ -210,7 +210,7 @@ public final class SplitBrain {
                                 first.major(),
                                 other.name(),
                                 other.major()),
-                        "bring both to one major version");
+                        "upgrade both to the same major version");
             }
         }
         for (ServerPair.ConnectedServer connectedServer : connectedServers) {

@@ -87,7 +87,7 @@ final class StandbyVerifier {
         try (Connection entry = winner.connector().open()) {
             for (String database : names(entry)) {
                 try (Connection theirs = winner.connector().open(database);
-                        Connection ours = ours(database)) {
+                        Connection ours = connectToStandby(database)) {
                     // The locks also keep the standby from replaying changed definitions during the comparison.
                     theirs.setAutoCommit(false);
                     TableLocks.take(theirs);
@@ -113,7 +113,7 @@ final class StandbyVerifier {
                         .formatted(rows, tables, tables == 1 ? "table" : "tables"));
     }
 
-    private Connection ours(String database) {
+    private Connection connectToStandby(String database) {
         try {
             return standby.connector().open(database);
         } catch (SQLException e) {

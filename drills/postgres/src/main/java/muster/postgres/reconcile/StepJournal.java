@@ -41,14 +41,14 @@ public final class StepJournal implements AutoCloseable {
     public static Optional<StepJournal> untried(Path root, String name) {
         List<String> names = StepLog.all(root, ReconcileEntry.class).stream()
                 .filter(lines -> lines.stream().anyMatch(ReconcileEntry.Closed.class::isInstance))
-                .map(lines -> ((ReconcileEntry.Begun) lines.getFirst()).name())
+                .map(lines -> ((ReconcileEntry.Started) lines.getFirst()).name())
                 .filter(each -> name.isEmpty() || each.equals(name))
                 .toList();
         for (String each : names.reversed()) {
             StepJournal journal = new StepJournal(StepLog.unfinished(
                             root,
                             ReconcileEntry.class,
-                            lines -> lines.getFirst() instanceof ReconcileEntry.Begun begun
+                            lines -> lines.getFirst() instanceof ReconcileEntry.Started begun
                                     && begun.name().equals(each))
                     .orElseThrow());
             if (journal.untried()) {
@@ -65,7 +65,7 @@ public final class StepJournal implements AutoCloseable {
      * @param root the folder of all reconciliations
      * @throws UserException if the journal cannot be written; the caller must then change nothing
      */
-    public static StepJournal begin(Path root, ReconcileEntry.Begun begun) {
+    public static StepJournal begin(Path root, ReconcileEntry.Started begun) {
         return new StepJournal(StepLog.begin(root.resolve(begun.name()), begun));
     }
 
@@ -75,8 +75,8 @@ public final class StepJournal implements AutoCloseable {
     }
 
     /** Returns the first line. */
-    public ReconcileEntry.Begun begun() {
-        return first(ReconcileEntry.Begun.class).orElseThrow();
+    public ReconcileEntry.Started begun() {
+        return first(ReconcileEntry.Started.class).orElseThrow();
     }
 
     /** Returns the last salvage; empty if none is complete. */

@@ -87,11 +87,11 @@ final class TableCatalog {
         Map<String, Entry> entries = new LinkedHashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(COLUMNS)) {
-            Building building = null;
+            TableBuilder building = null;
             while (rows.next()) {
                 if (building == null || !building.is(rows.getString(1), rows.getString(2))) {
                     keep(building, entries, database);
-                    building = new Building(rows);
+                    building = new TableBuilder(rows);
                 }
                 building.column(rows);
             }
@@ -109,7 +109,7 @@ final class TableCatalog {
         return rawBytes;
     }
 
-    private static void keep(@Nullable Building building, Map<String, Entry> entries, String database) {
+    private static void keep(@Nullable TableBuilder building, Map<String, Entry> entries, String database) {
         if (building != null) {
             Entry entry = building.entry(database);
             entries.put(entry.table().quoted(), entry);
@@ -188,7 +188,7 @@ final class TableCatalog {
         return find(table).orElseThrow();
     }
 
-    private static final class Building {
+    private static final class TableBuilder {
 
         private final String schema;
         private final String name;
@@ -199,7 +199,7 @@ final class TableCatalog {
         private final List<ComparedTable.Column> columns = new ArrayList<>();
         private final Map<Integer, ComparedTable.Column> key = new TreeMap<>();
 
-        Building(ResultSet row) throws SQLException {
+        TableBuilder(ResultSet row) throws SQLException {
             schema = row.getString(1);
             name = row.getString(2);
             unlogged = row.getString(3).equals("u");

@@ -204,7 +204,7 @@ final class UnsalvageableInventory {
         TableCatalog ours = here.catalog(database);
         TableCatalog theirs = there.catalog(database);
         for (ComparedTable table : ours.incomparable(theirs)) {
-            whole(table, changes);
+            compareWholeTable(table, changes);
         }
         found.addAll(UnloggedTables.of(here, there, database));
         for (ComparedTable table : ours.differingFrom(theirs)) {
@@ -225,7 +225,7 @@ final class UnsalvageableInventory {
     }
 
     /** Compares a table as a whole, because it has no primary key, or because a query would run a user's function. */
-    private void whole(ComparedTable table, Changes changes) throws SQLException {
+    private void compareWholeTable(ComparedTable table, Changes changes) throws SQLException {
         TableCatalog.Entry ours = here.catalog(table.database()).entry(table);
         TableCatalog.Entry theirs = there.catalog(table.database()).entry(table);
         // Both digests must be computed in the same way to be comparable.

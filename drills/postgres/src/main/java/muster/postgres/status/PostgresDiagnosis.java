@@ -207,8 +207,9 @@ final class PostgresDiagnosis {
                             nobody ? "is not there" : "does not confirm",
                             commits.synchronousNames());
         } else if (commits.synchronous() && nobody && facts.monitors()) {
-            message = "every commit at %s will wait: no synchronous standby is there (synchronous_standby_names is %s)"
-                    .formatted(primary.name(), commits.synchronousNames());
+            message =
+                    "every commit at %s will wait: no synchronous standby is connected (synchronous_standby_names is %s)"
+                            .formatted(primary.name(), commits.synchronousNames());
         } else {
             return;
         }

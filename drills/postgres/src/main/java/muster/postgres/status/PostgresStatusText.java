@@ -142,7 +142,7 @@ final class PostgresStatusText {
         String primary = primaries.getFirst().name();
         List<String> names = cluster.followers().stream().map(ServerReply::name).toList();
         if (names.isEmpty()) {
-            return alone(primaries.getFirst());
+            return toleranceWithoutStandby(primaries.getFirst());
         }
         ServerFacts facts = primaries.getFirst().requireFacts();
         String standbys = String.join(" or ", names);
@@ -165,7 +165,7 @@ final class PostgresStatusText {
                         names.size() == 1 ? "; if %s is lost, commits wait".formatted(names.getFirst()) : "");
     }
 
-    private String alone(ServerReply primary) {
+    private String toleranceWithoutStandby(ServerReply primary) {
         if (notAsked() > 0) {
             return "the loss of %s only if another server is promoted: it %s"
                     .formatted(primary.name(), streamsElsewhere());

@@ -141,7 +141,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
         ServerReply target = cluster.primaries().stream().findFirst().orElse(servers.getFirst());
         findings.add(
                 PostgresFinding.Kind.NOT_ASKED,
-                "role %s is no member of pg_monitor: %s show it no streams"
+                "role %s is not a member of pg_monitor: %s show it no streams"
                         .formatted(role, servers.stream().map(ServerReply::name).collect(Collectors.joining(", "))),
                 commands.sql(
                         target.server(),

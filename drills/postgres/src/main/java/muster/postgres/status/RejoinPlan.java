@@ -44,7 +44,7 @@ record RejoinPlan(List<String> obstacles, String doubt) {
         return new RejoinPlan(obstacles, doubt);
     }
 
-    /** The way for a server whose history has no known fork from the primary's. pg_rewind does nothing then. */
+    /** The steps for a server whose history has no known fork from the primary's. pg_rewind does nothing then. */
     static RejoinPlan withoutFork() {
         return new RejoinPlan(List.of("the timelines show no fork"), "");
     }

@@ -80,7 +80,7 @@ record ServerFailure(
                         Reachability.LOGIN_REFUSED,
                         message,
                         Suggestion.of(
-                                "name a database that is there: %s",
+                                "name an existing database: %s",
                                 HostCommands.address(
                                         server.client(), server.client().getUserInfo(), "/postgres")));
             default -> {

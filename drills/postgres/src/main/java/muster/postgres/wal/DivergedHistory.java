@@ -278,21 +278,21 @@ public final class DivergedHistory implements AutoCloseable {
     }
 
     void inserted(Tuple tuple, long xid) {
-        wrote(tuple, xid);
+        recordWrite(tuple, xid);
         rows.inserted(tuple, xid);
     }
 
     void updated(Tuple from, Tuple to, long xid) {
-        wrote(to, xid);
+        recordWrite(to, xid);
         rows.updated(from, to, xid);
     }
 
     void deleted(Tuple tuple, long xid) {
-        wrote(tuple, xid);
+        recordWrite(tuple, xid);
         rows.deleted(tuple, xid);
     }
 
-    private void wrote(Tuple tuple, long xid) {
+    private void recordWrite(Tuple tuple, long xid) {
         long key = (long) rows.number(new RelationFile(tuple.database(), tuple.relation())) << Integer.SIZE | xid;
         writers.put(key, writers.get(key, 0) + 1);
     }

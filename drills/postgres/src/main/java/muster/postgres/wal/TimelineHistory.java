@@ -37,7 +37,7 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
         }
     }
 
-    private record Stretch(int timeline, long begin, long end) {}
+    private record LsnRange(int timeline, long begin, long end) {}
 
     /**
      * Parses a history file from the replication command {@code TIMELINE_HISTORY}. Each line has an earlier timeline, the LSN at which it
@@ -56,7 +56,7 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
             }
             String[] words = text.split("\\s+", 3);
             if (words.length < 2) {
-                throw new IllegalArgumentException("no line of a timeline's history: " + text);
+                throw new IllegalArgumentException("invalid line in a timeline history file: " + text);
             }
             turns.add(new TimelineSwitch(Integer.parseInt(words[0]), Lsn.parse(words[1])));
         }
@@ -92,8 +92,8 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
      *     timeline
      */
     public Optional<Fork> forkFrom(TimelineHistory other) {
-        List<Stretch> own = stretches();
-        List<Stretch> others = other.stretches();
+        List<LsnRange> own = stretches();
+        List<LsnRange> others = other.stretches();
         int shared = 0;
         while (shared < Math.min(own.size(), others.size())
                 && own.get(shared).timeline() == others.get(shared).timeline()
@@ -103,20 +103,20 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
         if (shared == 0) {
             return Optional.empty();
         }
-        Stretch mine = own.get(shared - 1);
-        Stretch theirs = others.get(shared - 1);
+        LsnRange mine = own.get(shared - 1);
+        LsnRange theirs = others.get(shared - 1);
         long end = Long.compareUnsigned(mine.end(), theirs.end()) <= 0 ? mine.end() : theirs.end();
         return end == -1 ? Optional.empty() : Optional.of(new Fork(mine.timeline(), end));
     }
 
-    private List<Stretch> stretches() {
-        List<Stretch> stretches = new ArrayList<>();
+    private List<LsnRange> stretches() {
+        List<LsnRange> stretches = new ArrayList<>();
         long begin = 0;
         for (TimelineSwitch turn : turns) {
-            stretches.add(new Stretch(turn.timeline(), begin, turn.end()));
+            stretches.add(new LsnRange(turn.timeline(), begin, turn.end()));
             begin = turn.end();
         }
-        stretches.add(new Stretch(timeline, begin, -1));
+        stretches.add(new LsnRange(timeline, begin, -1));
         return stretches;
     }
 }

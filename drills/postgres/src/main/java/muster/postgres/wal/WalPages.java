@@ -44,7 +44,7 @@ final class WalPages {
         if (address != page) {
             throw new ClusterException(ErrorMessage.of(
                     "wal-damaged",
-                    "the WAL page at %s says that it is the one at %s",
+                    "the WAL page at %s has the page address %s",
                     Lsn.format(page),
                     Lsn.format(address)));
         }

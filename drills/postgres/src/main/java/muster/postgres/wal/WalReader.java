@@ -111,7 +111,7 @@ final class WalReader {
                 }
                 if (!header.continues() || header.rest() != length - have) {
                     throw new ClusterException(
-                            ErrorMessage.of("wal-incomplete", "the WAL record at %s is not whole", Lsn.format(start)));
+                            ErrorMessage.of("wal-incomplete", "the WAL record at %s is incomplete", Lsn.format(start)));
                 }
                 at += header.bytes();
             }

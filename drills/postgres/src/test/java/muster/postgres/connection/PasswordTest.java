@@ -55,8 +55,8 @@ class PasswordTest {
         certificates();
         try (PostgresServers servers = PostgresServers.start(1)) {
             Path data = servers.data("p1");
-            servers.give("p1", folder.resolve("server.key"));
-            servers.give("p1", folder.resolve("server.crt"));
+            servers.send("p1", folder.resolve("server.key"));
+            servers.send("p1", folder.resolve("server.crt"));
             servers.sql("p1", "CREATE ROLE ann LOGIN PASSWORD '%s'".formatted(SECRET));
             Files.writeString(data.resolve("pg_hba.conf"), "host all ann all password\nhost all all all trust\n");
             servers.sql("p1", "ALTER SYSTEM SET ssl = on");

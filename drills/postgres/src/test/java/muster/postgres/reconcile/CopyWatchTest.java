@@ -38,7 +38,7 @@ final class CopyWatchTest {
                     if (!running) {
                         throw new ClusterException(ErrorMessage.of("test", "the server does not run"));
                     }
-                    return new LosingNode.Room(5 * EACH, START);
+                    return new LosingNode.CopySpace(5 * EACH, START);
                 });
     }
 

@@ -39,8 +39,8 @@ final class PairNode implements LosingNode {
     }
 
     @Override
-    public Room room() {
-        return new Room(1, 2);
+    public CopySpace room() {
+        return new CopySpace(1, 2);
     }
 
     @Override

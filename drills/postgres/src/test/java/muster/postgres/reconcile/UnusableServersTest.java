@@ -65,7 +65,7 @@ class UnusableServersTest {
             pair.second().start();
             assertThatThrownBy(() -> pair.splitBrain().inspect(_ -> {}))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("p1 and p2 are of different clusters: their system identifiers are ");
+                    .hasMessageStartingWith("p1 and p2 belong to different clusters: their system identifiers are ");
         }
     }
 
@@ -75,7 +75,7 @@ class UnusableServersTest {
             pair.second().sql("SELECT pg_create_physical_replication_slot('taken')");
             assertThatThrownBy(() -> pair.begin(state, "p2"))
                     .isInstanceOf(UserException.class)
-                    .hasMessage("p2 has no replication slot for p1 and can make none: 1 of 1 are used");
+                    .hasMessage("p2 has no replication slot for p1 and cannot create one: 1 of 1 are used");
             assertThat(StepJournal.unfinished(state)).isEmpty();
         }
     }

@@ -74,7 +74,7 @@ final class PostgresInspectorTest {
             try (PostgresInspector blind = new PostgresInspector(endpoints, new PostgresAccess("stranger", null))) {
                 await(blind, status -> {
                     assertThat(describe(status, PostgresFinding.Kind.NOT_ASKED))
-                            .isEqualTo("role stranger is no member of pg_monitor: p1, p2 show it no streams");
+                            .isEqualTo("role stranger is not a member of pg_monitor: p1, p2 show it no streams");
                     assertThat(status.next())
                             .containsExactly("psql %s -c 'GRANT pg_monitor TO stranger'"
                                     .formatted(servers.member("p1")
@@ -157,7 +157,7 @@ final class PostgresInspectorTest {
             await(
                     inspector,
                     status -> assertThat(describe(status, PostgresFinding.Kind.COMMITS_WAIT))
-                            .startsWith("every commit at p1 will wait: no synchronous standby is there"));
+                            .startsWith("every commit at p1 will wait: no synchronous standby is connected"));
             Thread waiting = Thread.ofVirtual()
                     .start(() -> assertThatThrownBy(() -> servers.sql("p1", "CREATE TABLE waits (id integer)")));
             await(

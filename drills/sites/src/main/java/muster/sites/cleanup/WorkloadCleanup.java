@@ -61,7 +61,7 @@ public final class WorkloadCleanup {
     }
 
     private String removed(WorkloadRecord left) throws InterruptedException {
-        WorkloadRecord.Note note = left.note();
+        WorkloadRecord.KeyLocation note = left.note();
         Optional<OpenCluster> there = cluster(note);
         if (there.isEmpty()) {
             return "closed: %s; its lab no longer exists".formatted(describe(note));
@@ -83,7 +83,7 @@ public final class WorkloadCleanup {
     }
 
     /** Opens the site and store of a record; empty if it was a lab that no longer exists. */
-    private Optional<OpenCluster> cluster(WorkloadRecord.Note note) throws InterruptedException {
+    private Optional<OpenCluster> cluster(WorkloadRecord.KeyLocation note) throws InterruptedException {
         if (SiteContext.K3S_LAB.equals(note.site())) {
             return k3s(note);
         }
@@ -93,7 +93,7 @@ public final class WorkloadCleanup {
         return inRunningLab(note) ? Optional.of(context.cluster(note.store())) : Optional.empty();
     }
 
-    private boolean inRunningLab(WorkloadRecord.Note note) {
+    private boolean inRunningLab(WorkloadRecord.KeyLocation note) {
         return note.site().equals("lab")
                 && context.lab()
                         .filter(lab ->
@@ -101,7 +101,7 @@ public final class WorkloadCleanup {
                         .isPresent();
     }
 
-    private Optional<OpenCluster> k3s(WorkloadRecord.Note note) throws InterruptedException {
+    private Optional<OpenCluster> k3s(WorkloadRecord.KeyLocation note) throws InterruptedException {
         if (context.isRemovedK3sLab(note.site())) {
             return Optional.empty();
         }
@@ -113,14 +113,14 @@ public final class WorkloadCleanup {
         return Optional.empty();
     }
 
-    private OpenCluster added(WorkloadRecord.Note note) throws InterruptedException {
+    private OpenCluster added(WorkloadRecord.KeyLocation note) throws InterruptedException {
         String part = note.part();
         PodSet pods = part == null ? PodSet.USUAL : PodSet.of(part);
         return RegisteredSite.of(context, note.site(), pods).open(note.store());
     }
 
     /** Describes the test data and its location. */
-    static String describe(WorkloadRecord.Note note) {
+    static String describe(WorkloadRecord.KeyLocation note) {
         String part = note.part() == null ? "" : ", " + note.part();
         return "test data of %s in %s of %s%s".formatted(note.run(), note.store(), note.site(), part);
     }

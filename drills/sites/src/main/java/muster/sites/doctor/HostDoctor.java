@@ -78,7 +78,7 @@ public final class HostDoctor {
             findings.add(HostChecks.closed(host, String.valueOf(e.getMessage())));
             return;
         }
-        units.surveys().forEach((HostStatusCollector.Place place, HostSurvey survey) -> {
+        units.surveys().forEach((HostStatusCollector.HostUnit place, HostSurvey survey) -> {
             if (place.host().equals(host)) {
                 findings.add(HostChecks.unit(host, place.unit(), survey));
             }

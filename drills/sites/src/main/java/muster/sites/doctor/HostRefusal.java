@@ -36,7 +36,8 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
     /** @throws UserException if a host does not have etcd's systemd unit, or if another process serves etcd's port */
     void requireUnits(HostStatusCollector.Units units) {
         units.surveys().forEach((place, survey) -> {
-            String mistaken = place.drilled() ? survey.mistaken(place.unit() + ".service", place.port()) : null;
+            String mistaken =
+                    place.isFaultTarget() ? survey.findMismatch(place.unit() + ".service", place.port()) : null;
             if (mistaken != null) {
                 throw new UserException(
                         ErrorMessage.of("site-not-added", "cannot add %s: %s: %s", name, place.host(), mistaken),

@@ -41,9 +41,9 @@ public final class HostRegistration {
      *
      * @param notices what the operator should know about its hosts, one sentence each
      */
-    public record Registered(SiteEntry entry, List<String> notices) {
+    public record AddedSite(SiteEntry entry, List<String> notices) {
 
-        public Registered {
+        public AddedSite {
             notices = List.copyOf(notices);
         }
     }
@@ -60,7 +60,7 @@ public final class HostRegistration {
      * @param ssh the SSH configuration; null if there is none
      * @throws UserException if no server answers, or if the cluster has other etcd members than those listed
      */
-    public Registered add(String name, PlainHosts named, @Nullable Path ssh) throws InterruptedException {
+    public AddedSite add(String name, PlainHosts named, @Nullable Path ssh) throws InterruptedException {
         PlainHosts typed = ssh == null ? named : named.on(machineIds(named, ssh));
         try (NodeAccess access = HostCluster.nodeAccess(context, entry(name, typed, ssh))) {
             HostEndpoints hostEndpoints = new HostEndpoints(access);
@@ -76,7 +76,7 @@ public final class HostRegistration {
             SiteEntry entry =
                     entry(name, found.etcd().isEmpty() ? found : withPeers(found, hostEndpoints, refusal), ssh);
             context.registry().put(entry);
-            return new Registered(entry, notices(found, status));
+            return new AddedSite(entry, notices(found, status));
         }
     }
 
@@ -138,7 +138,7 @@ public final class HostRegistration {
 
     /** Returns the ID that each member reports; empty for members that do not answer. */
     private static List<String> identities(EtcdStore store, List<Member> members) throws InterruptedException {
-        return StatusProbe.around(store, members, System.nanoTime(), DEADLINE).statusSamples().stream()
+        return StatusProbe.pollAll(store, members, System.nanoTime(), DEADLINE).statusSamples().stream()
                 .map(sample -> sample.state() == null
                         ? ""
                         : Objects.requireNonNull(sample.state()).id())

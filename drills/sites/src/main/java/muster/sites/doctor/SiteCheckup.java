@@ -38,7 +38,7 @@ public final class SiteCheckup {
 
     public List<SiteFinding> findings() throws InterruptedException {
         try (SiteStatusCollector collector = new SiteStatusCollector(context, cluster)) {
-            SiteStatusCollector.Seen seen = collector.seen();
+            SiteStatusCollector.CollectedStatus seen = collector.seen();
             SiteSnapshot snapshot = seen.snapshot();
             NodeAccess access = collector.nodeAccess();
             Map<String, NodeCheckup> checkups = new LinkedHashMap<>();

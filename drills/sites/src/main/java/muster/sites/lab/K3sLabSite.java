@@ -67,7 +67,7 @@ public final class K3sLabSite {
 
         boolean was = K3sLab.down(context.state().k3sLab(), text -> output.accept("lab: " + text));
         SiteRegistry sites = context.registry();
-        if (sites.has(SITE) && ours(sites.find(SITE))) {
+        if (sites.has(SITE) && belongsToLab(sites.find(SITE))) {
             sites.remove(SITE);
         }
         OpenRecovery.dismiss(context, SITE);
@@ -104,14 +104,14 @@ public final class K3sLabSite {
     /** Requires that no other cluster uses the site name. */
     private void requireName() {
         SiteRegistry sites = context.registry();
-        if (sites.has(SITE) && !ours(sites.find(SITE))) {
+        if (sites.has(SITE) && !belongsToLab(sites.find(SITE))) {
             throw UserException.usage(
                     ErrorMessage.of("site-name-taken", "the site name %s is in use by another cluster", SITE),
                     "muster site remove " + SITE);
         }
     }
 
-    private boolean ours(SiteEntry entry) {
+    private boolean belongsToLab(SiteEntry entry) {
         Path folder = new LabFolder(context.state().k3sLab()).path();
         return entry.kubeconfig() != null && Path.of(entry.kubeconfig()).startsWith(folder);
     }

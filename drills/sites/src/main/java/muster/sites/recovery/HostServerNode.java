@@ -159,9 +159,9 @@ final class HostServerNode implements LosingNode {
     }
 
     @Override
-    public Room room() throws InterruptedException {
+    public CopySpace room() throws InterruptedException {
         int port = place(loser).port();
-        return new Room(
+        return new CopySpace(
                 Long.parseLong(script.fact(loser, port, "bytes")), Long.parseLong(script.fact(loser, port, "free")));
     }
 

@@ -65,9 +65,9 @@ final class LosingServerNode implements LosingNode {
     }
 
     @Override
-    public Room room() throws InterruptedException {
+    public CopySpace room() throws InterruptedException {
         String[] bytes = done("room").split(" ", -1);
-        return new Room(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
+        return new CopySpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
     }
 
     @Override

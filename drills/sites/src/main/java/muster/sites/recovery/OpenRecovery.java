@@ -19,12 +19,12 @@ public final class OpenRecovery {
     private OpenRecovery() {}
 
     /** Returns every incomplete recovery, the oldest first. */
-    public static List<RecoveryEntry.Begun> all(SiteContext context) {
+    public static List<RecoveryEntry.Started> all(SiteContext context) {
         return RecoveryJournal.allUnfinished(context.state().recoveries());
     }
 
     /** Returns the command that continues a recovery. */
-    public static ShellCommand command(RecoveryEntry.Begun begun) {
+    public static ShellCommand command(RecoveryEntry.Started begun) {
         return UnregisteredCluster.command(begun);
     }
 
@@ -74,7 +74,7 @@ public final class OpenRecovery {
      *
      * @param open the recoveries, of which there is at least one
      */
-    public static UserException refusal(List<RecoveryEntry.Begun> open) {
+    public static UserException refusal(List<RecoveryEntry.Started> open) {
         return UserException.unrecovered(
                 ErrorMessage.of(
                         "open-recovery",
@@ -89,11 +89,11 @@ public final class OpenRecovery {
                 null);
     }
 
-    private static Optional<RecoveryEntry.Begun> find(SiteContext context, String site) {
+    private static Optional<RecoveryEntry.Started> find(SiteContext context, String site) {
         return all(context).stream().filter(begun -> begun.site().equals(site)).findFirst();
     }
 
-    private static String describe(RecoveryEntry.Begun begun) {
+    private static String describe(RecoveryEntry.Started begun) {
         return "the recovery of etcd on %s from %s".formatted(begun.site(), begun.survivor());
     }
 }

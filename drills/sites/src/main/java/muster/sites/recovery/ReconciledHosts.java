@@ -59,12 +59,16 @@ final class ReconciledHosts {
                 servers.command());
     }
 
-    private interface Places {
+    private interface ServerFinder {
         List<PlainHosts.Server> find() throws InterruptedException;
     }
 
     private static ReconciledServers open(
-            SiteContext context, ServerSite.Identity identity, SshAccess access, Places places, ShellCommand command)
+            SiteContext context,
+            ServerSite.Identity identity,
+            SshAccess access,
+            ServerFinder places,
+            ShellCommand command)
             throws InterruptedException {
         boolean opened = false;
         try {

@@ -90,7 +90,7 @@ public record ReconciledServers(
         if (changes) {
             new SiteFaultPolicy(entry, ZonedDateTime::now).requireAnything();
         }
-        PodCluster.Reached reached = new SiteCluster(context, K3sCluster.of(entry), set).pods();
+        PodCluster.ConnectedSite reached = new SiteCluster(context, K3sCluster.of(entry), set).pods();
         PodSite site = reached.site();
         return new ReconciledServers(
                 site,

@@ -54,17 +54,17 @@ public abstract sealed class RecoverableCluster permits RecoverableSite, Unregis
      *
      * @throws UserException if there are none
      */
-    public abstract ServerDiscovery.Found servers(NodeAccess access) throws InterruptedException;
+    public abstract ServerDiscovery.DiscoveredCluster servers(NodeAccess access) throws InterruptedException;
 
     /** Returns what the journal records about the access to a cluster that is not a site; null for a site. */
-    public abstract RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.Found found);
+    public abstract RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster found);
 
     /**
      * Requires that an unfinished recovery is one of this cluster.
      *
      * @throws UserException if the servers' names belong to other machines now
      */
-    public abstract void requireSame(RecoveryEntry.Begun begun, NodeAccess access) throws InterruptedException;
+    public abstract void requireSame(RecoveryEntry.Started begun, NodeAccess access) throws InterruptedException;
 
     /** Returns an id that is the same in every process that recovers this cluster. */
     abstract String id();

@@ -56,7 +56,7 @@ public final class RecoverableSite extends RecoverableCluster {
     }
 
     @Override
-    public ServerDiscovery.Found servers(NodeAccess access) throws InterruptedException {
+    public ServerDiscovery.DiscoveredCluster servers(NodeAccess access) throws InterruptedException {
         List<KnownNode> known = context().registry().nodes(cluster.name());
         try (SiteInspector inspector = new SiteInspector(cluster.name(), cluster.kubeconfig(), access, known)) {
             SiteSnapshot snapshot = inspector.inspect();
@@ -74,7 +74,7 @@ public final class RecoverableSite extends RecoverableCluster {
             // Refuses servers that do not belong together. The voters are known.
             new ServerDiscovery(access)
                     .find(servers.stream().map(RecoverableServer::node).toList(), lost);
-            return new ServerDiscovery.Found(servers, "", List.of(), List.of());
+            return new ServerDiscovery.DiscoveredCluster(servers, "", List.of(), List.of());
         }
     }
 
@@ -88,13 +88,13 @@ public final class RecoverableSite extends RecoverableCluster {
     }
 
     @Override
-    public RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.Found found) {
+    public RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster found) {
         return null;
     }
 
     /** The access to a site's nodes checks their identity itself. */
     @Override
-    public void requireSame(RecoveryEntry.Begun begun, NodeAccess access) {}
+    public void requireSame(RecoveryEntry.Started begun, NodeAccess access) {}
 
     @Override
     String id() {

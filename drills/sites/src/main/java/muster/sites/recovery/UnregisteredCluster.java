@@ -68,7 +68,7 @@ public final class UnregisteredCluster extends RecoverableCluster {
     }
 
     /** Returns the servers of a recovery, to release its lock; empty if its cluster is a site. */
-    static Optional<Site> site(SiteContext context, RecoveryEntry.Begun begun) {
+    static Optional<Site> site(SiteContext context, RecoveryEntry.Started begun) {
         RecoveryEntry.SshCluster ssh = begun.ssh();
         if (ssh == null) {
             return Optional.empty();
@@ -79,7 +79,7 @@ public final class UnregisteredCluster extends RecoverableCluster {
     }
 
     /** Returns the command that continues a recovery, whether its cluster is a site or not. */
-    static ShellCommand command(RecoveryEntry.Begun begun) {
+    static ShellCommand command(RecoveryEntry.Started begun) {
         RecoveryEntry.SshCluster ssh = begun.ssh();
         return ssh == null
                 ? ShellCommand.of("muster", "recover", "etcd", "--site", begun.site())
@@ -112,17 +112,17 @@ public final class UnregisteredCluster extends RecoverableCluster {
     }
 
     @Override
-    public ServerDiscovery.Found servers(NodeAccess access) throws InterruptedException {
+    public ServerDiscovery.DiscoveredCluster servers(NodeAccess access) throws InterruptedException {
         return new ServerDiscovery(access).find(servers, lost);
     }
 
     @Override
-    public RecoveryEntry.SshCluster ssh(ServerDiscovery.Found found) {
+    public RecoveryEntry.SshCluster ssh(ServerDiscovery.DiscoveredCluster found) {
         return new RecoveryEntry.SshCluster(configuration.toString(), found.authority());
     }
 
     @Override
-    public void requireSame(RecoveryEntry.Begun begun, NodeAccess access) throws InterruptedException {
+    public void requireSame(RecoveryEntry.Started begun, NodeAccess access) throws InterruptedException {
         new ServerDiscovery(access)
                 .requireSame(
                         begun.servers(), Objects.requireNonNull(begun.ssh()).authority());

@@ -34,8 +34,8 @@ public final class SiteRegistry {
      * @param nodes the nodes in the cluster's order
      */
     @FormatVersion(1)
-    record Seen(List<KnownNode> nodes) {
-        Seen {
+    record KnownNodes(List<KnownNode> nodes) {
+        KnownNodes {
             nodes = List.copyOf(nodes);
         }
     }
@@ -142,7 +142,7 @@ public final class SiteRegistry {
     /** Saves the nodes of a site. */
     public void remember(String name, List<KnownNode> nodes) {
         if (!nodes.isEmpty() && !nodes.equals(nodes(name))) {
-            write(nodesFile(name), new Seen(nodes));
+            write(nodesFile(name), new KnownNodes(nodes));
         }
     }
 
@@ -161,7 +161,7 @@ public final class SiteRegistry {
     /** Returns the last known nodes of a site; empty if there are none. */
     public List<KnownNode> nodes(String name) {
         try {
-            return read(Seen.class, nodesFile(name), Files.readString(nodesFile(name)))
+            return read(KnownNodes.class, nodesFile(name), Files.readString(nodesFile(name)))
                     .nodes();
         } catch (NoSuchFileException e) {
             return List.of();

@@ -62,13 +62,13 @@ public final class HostStatusCollector implements AutoCloseable {
      * @param unit the unit's name
      * @param port the port that the unit must serve; 0 if this is not checked
      */
-    public record Place(String host, String unit, int port) {
+    public record HostUnit(String host, String unit, int port) {
 
         /**
          * False for units into which Muster never injects faults. These are the PostgreSQL units, which may be missing because the servers
          * can also run in containers.
          */
-        public boolean drilled() {
+        public boolean isFaultTarget() {
             return port != 0;
         }
     }
@@ -79,7 +79,7 @@ public final class HostStatusCollector implements AutoCloseable {
      * @param surveys the state of each unit, in the order of the hosts
      * @param closed for each host that could not be queried, the reason
      */
-    public record Units(Map<Place, HostSurvey> surveys, Map<String, String> closed) {}
+    public record Units(Map<HostUnit, HostSurvey> surveys, Map<String, String> closed) {}
 
     public HostStatusCollector(SiteContext context, SiteEntry entry) {
         this.context = context;
@@ -127,7 +127,7 @@ public final class HostStatusCollector implements AutoCloseable {
         List<String> next = new ArrayList<>();
         List<HostsStatus.UnitRow> rows = new ArrayList<>();
         units.surveys().forEach((place, survey) -> {
-            if (!place.drilled() && survey.state().equals("not-found")) {
+            if (!place.isFaultTarget() && survey.state().equals("not-found")) {
                 unseen.add(
                         "what systemd says of PostgreSQL on %s: it has no %s.service (--postgres-unit of muster site add)"
                                 .formatted(place.host(), place.unit()));
@@ -158,7 +158,7 @@ public final class HostStatusCollector implements AutoCloseable {
     /** Queries systemd for the state of all units. */
     public Units units() throws InterruptedException {
         NodeAccess open = access;
-        Map<Place, Future<HostSurvey>> asked = new LinkedHashMap<>();
+        Map<HostUnit, Future<HostSurvey>> asked = new LinkedHashMap<>();
         Units units = new Units(new LinkedHashMap<>(), new LinkedHashMap<>());
         if (open == null) {
             return units;
@@ -166,26 +166,26 @@ public final class HostStatusCollector implements AutoCloseable {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             hosts.etcd().forEach(each -> ask(threads, asked, open, etcd(each)));
             hosts.postgres()
-                    .forEach(each -> ask(threads, asked, open, new Place(each.node(), hosts.postgresUnit(), 0)));
-            for (Map.Entry<Place, Future<HostSurvey>> each : asked.entrySet()) {
+                    .forEach(each -> ask(threads, asked, open, new HostUnit(each.node(), hosts.postgresUnit(), 0)));
+            for (Map.Entry<HostUnit, Future<HostSurvey>> each : asked.entrySet()) {
                 take(each.getKey(), each.getValue(), units);
             }
         }
         return units;
     }
 
-    private Place etcd(PlainHosts.Server server) {
-        return new Place(server.node(), hosts.etcdUnit(), server.port());
+    private HostUnit etcd(PlainHosts.Server server) {
+        return new HostUnit(server.node(), hosts.etcdUnit(), server.port());
     }
 
     private static void ask(
-            ExecutorService threads, Map<Place, Future<HostSurvey>> asked, NodeAccess access, Place place) {
+            ExecutorService threads, Map<HostUnit, Future<HostSurvey>> asked, NodeAccess access, HostUnit place) {
         Callable<HostSurvey> query =
                 () -> HostSurvey.of(place.host(), access.shell(place.host()), place.unit(), place.port());
         asked.put(place, threads.submit(query));
     }
 
-    private static void take(Place place, Future<HostSurvey> answer, Units units) throws InterruptedException {
+    private static void take(HostUnit place, Future<HostSurvey> answer, Units units) throws InterruptedException {
         try {
             units.surveys().put(place, answer.get());
         } catch (ExecutionException e) {
@@ -228,7 +228,7 @@ public final class HostStatusCollector implements AutoCloseable {
     }
 
     /** Returns the timers that all members use; null if they differ or are unknown. */
-    private @Nullable Timers timers(Map<Place, HostSurvey> surveys) {
+    private @Nullable Timers timers(Map<HostUnit, HostSurvey> surveys) {
         List<Timers> timers = new ArrayList<>();
         surveys.forEach((place, survey) -> {
             Timers own = survey.timers();

@@ -46,12 +46,12 @@ public final class PodStatusCollector implements AutoCloseable {
     private final SiteContext context;
     private final K3sCluster cluster;
     private final @Nullable PodSet named;
-    private final Map<String, Asked> asked = new HashMap<>();
+    private final Map<String, CachedInspector> asked = new HashMap<>();
     private @Nullable URI server;
     private @Nullable PodTunnels podTunnels;
 
     /** The servers of a cluster and their inspector, which is reused until the servers change. */
-    private record Asked(List<Member> members, RetentionSettings keeping, PostgresInspector inspector) {}
+    private record CachedInspector(List<Member> members, RetentionSettings keeping, PostgresInspector inspector) {}
 
     /**
      * @param context the state folder, terminal, environment and arguments
@@ -169,7 +169,7 @@ public final class PodStatusCollector implements AutoCloseable {
                         URI.create("postgresql://127.0.0.1:%d/%s"
                                 .formatted(open.forward(group.namespace(), pod), database))))
                 .toList();
-        Asked known = asked.get(group.title());
+        CachedInspector known = asked.get(group.title());
         RetentionSettings keeping = keeping(group, running);
         if (known != null && known.members().equals(members) && known.keeping().equals(keeping)) {
             return known.inspector();
@@ -179,7 +179,7 @@ public final class PodStatusCollector implements AutoCloseable {
         }
         PostgresInspector inspector = new PostgresInspector(
                 new Endpoints(group.title(), members, null), access, keeping, new PodCommands(cluster.name(), group));
-        asked.put(group.title(), new Asked(members, keeping, inspector));
+        asked.put(group.title(), new CachedInspector(members, keeping, inspector));
         return inspector;
     }
 

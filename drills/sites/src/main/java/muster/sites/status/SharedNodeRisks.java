@@ -77,7 +77,7 @@ final class SharedNodeRisks {
                 there.stream().collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         return byCluster.values().stream()
                 .filter(together -> together.size() > 1)
-                .map(together -> "%s all on %s: what is lost there is lost in each"
+                .map(together -> "%s all on %s: the loss of that node affects them all"
                         .formatted(
                                 together.stream().map(SharedNodeRisks::describe).collect(Collectors.joining(", ")),
                                 node))

@@ -67,8 +67,9 @@ public final class SiteStatusCollector implements AutoCloseable {
      * @param etcd the answers of the etcd members; null if they were not queried
      * @param listed the members in etcd's own member list; empty if it could not be read
      */
-    public record Seen(SiteSnapshot snapshot, @Nullable ClusterStatus etcd, List<ListedMember> listed) {
-        public Seen {
+    public record CollectedStatus(
+            SiteSnapshot snapshot, @Nullable ClusterStatus etcd, List<ListedMember> listed) {
+        public CollectedStatus {
             listed = List.copyOf(listed);
         }
     }
@@ -80,7 +81,7 @@ public final class SiteStatusCollector implements AutoCloseable {
     }
 
     /** Collects the data with the usual deadline. */
-    public Seen seen() throws InterruptedException {
+    public CollectedStatus seen() throws InterruptedException {
         return seen(DEADLINE);
     }
 
@@ -89,13 +90,13 @@ public final class SiteStatusCollector implements AutoCloseable {
      *
      * @param deadline how long an etcd member may take for each response
      */
-    public Seen seen(Duration deadline) throws InterruptedException {
+    public CollectedStatus seen(Duration deadline) throws InterruptedException {
         SiteSnapshot snapshot = survey();
         EtcdCertificates certificates = snapshot.certificates();
         List<Member> members =
                 etcdEndpoints == null || certificates == null ? List.of() : etcdEndpoints.members(snapshot);
         if (members.isEmpty()) {
-            return new Seen(snapshot, null, List.of());
+            return new CollectedStatus(snapshot, null, List.of());
         }
         EtcdInspector inspector = inspector(snapshot, members);
         ClusterStatus status = inspector.inspect(deadline);
@@ -106,7 +107,7 @@ public final class SiteStatusCollector implements AutoCloseable {
             inspector = inspector(snapshot, members);
             status = inspector.inspect(deadline);
         }
-        return new Seen(
+        return new CollectedStatus(
                 snapshot,
                 status,
                 listed.stream()

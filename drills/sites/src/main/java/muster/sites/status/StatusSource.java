@@ -129,7 +129,7 @@ public interface StatusSource extends AutoCloseable {
         return new StatusSource() {
             @Override
             public StatusDocument read(Duration deadline) throws InterruptedException {
-                SiteStatusCollector.Seen seen = collector.seen(deadline);
+                SiteStatusCollector.CollectedStatus seen = collector.seen(deadline);
                 return pods.report(seen.snapshot(), SiteDiagnosis.of(seen.snapshot(), seen.etcd(), seen.listed()));
             }
 

@@ -68,7 +68,7 @@ public record PrometheusRules(RuleSet rules, PrometheusIntervals intervals) {
                     SeriesSelectors.duration(global.path("scrape_interval").asText("1m")),
                     SeriesSelectors.duration(global.path("evaluation_interval").asText("1m")));
         } catch (IOException e) {
-            throw invalidResponse(server, "its configuration is no YAML", e);
+            throw invalidResponse(server, "its configuration is not valid YAML", e);
         }
     }
 

@@ -83,7 +83,7 @@ final class DrillMetrics {
     private void roles() {
         for (Findings.Lane lane : report.findings().lanes()) {
             Labels member = labels.with("member", lane.member());
-            for (Findings.Stretch stretch : lane.stretches()) {
+            for (Findings.RolePeriod stretch : lane.stretches()) {
                 for (long at = stretch.fromNanos(); at < stretch.toNanos(); at += stepNanos) {
                     for (StatusSample.Role role : StatusSample.Role.values()) {
                         addRole(member, MetricNames.role(role), stretch, at);
@@ -97,7 +97,7 @@ final class DrillMetrics {
         }
     }
 
-    private void addRole(Labels member, String role, Findings.Stretch stretch, long at) {
+    private void addRole(Labels member, String role, Findings.RolePeriod stretch, long at) {
         String now = List.of("dead", "silent", "garbled").contains(stretch.state())
                 ? MetricNames.UNREACHABLE
                 : stretch.state().replace('-', '_');

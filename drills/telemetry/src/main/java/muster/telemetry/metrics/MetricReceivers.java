@@ -96,7 +96,7 @@ public final class MetricReceivers implements AutoCloseable {
         try {
             return address.toURL();
         } catch (MalformedURLException e) {
-            throw new IllegalArgumentException("no address of HTTP: " + address, e);
+            throw new IllegalArgumentException("not an HTTP address: " + address, e);
         }
     }
 

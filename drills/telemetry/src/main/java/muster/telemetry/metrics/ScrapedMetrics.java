@@ -30,7 +30,7 @@ final class ScrapedMetrics {
     private static final long UNCHANGED_NANOS = 15_000_000_000L;
 
     /** The series of one member at its last scrape. */
-    private static final class Known {
+    private static final class LastScrape {
         private final Map<String, Double> all = new HashMap<>();
         private final Map<String, Double> unwritten = new HashMap<>();
         private final Map<String, String> labelled = new HashMap<>();
@@ -45,16 +45,16 @@ final class ScrapedMetrics {
         if (!Files.exists(log)) {
             return;
         }
-        Map<String, Known> members = new HashMap<>();
+        Map<String, LastScrape> members = new HashMap<>();
         try (ChecksummedLines lines = ChecksummedLines.open(log)) {
             while (lines.next()) {
                 MetricScrape scrape = Codec.read(MetricScrape.class, lines.json());
-                add(scrape, members.computeIfAbsent(scrape.member(), fresh -> new Known()));
+                add(scrape, members.computeIfAbsent(scrape.member(), fresh -> new LastScrape()));
             }
         }
     }
 
-    private void add(MetricScrape scrape, Known known) {
+    private void add(MetricScrape scrape, LastScrape known) {
         Labels labels = Labels.of("instance", scrape.member()).with("job", facts.store());
         samples.add(labels.series("up"), scrape.answeredNanos(), scrape.up() ? 1 : 0);
         scrape.gone().forEach(known.all::remove);

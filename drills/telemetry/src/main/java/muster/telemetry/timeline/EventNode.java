@@ -61,7 +61,7 @@ final class EventNode {
     }
 
     /** Replaces the event's time, because the clock that provided it was wrong. */
-    void undate(Interval possible) {
+    void replaceTime(Interval possible) {
         at = possible;
         clockOffset = null;
     }

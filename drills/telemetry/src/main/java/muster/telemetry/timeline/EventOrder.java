@@ -75,7 +75,7 @@ final class EventOrder {
         if (from <= to) {
             event.narrow(new Interval(from, to));
         } else {
-            event.undate(possible);
+            event.replaceTime(possible);
         }
     }
 

@@ -126,14 +126,14 @@ final class ReportSpans {
             switch (entry.event()) {
                 case Event.StepStarted step -> {
                     String key = "step " + step.step();
-                    SpanDraft draft = lasting(entry, ends.get(key), key, "%s: %s".formatted(key, step.name()))
+                    SpanDraft draft = spanBetween(entry, ends.get(key), key, "%s: %s".formatted(key, step.name()))
                             .under(steps.getOrDefault(outer(step.step()), drill))
                             .with("muster.step", step.text());
                     steps.put(step.step(), recorder.record(draft));
                 }
                 case Event.ActionStarted action -> {
                     String key = "action " + action.step();
-                    recorder.record(lasting(
+                    recorder.record(spanBetween(
                                     entry,
                                     ends.get(key),
                                     key,
@@ -146,7 +146,7 @@ final class ReportSpans {
         }
     }
 
-    private SpanDraft lasting(JournalEntry began, @Nullable JournalEntry ended, String key, String name) {
+    private SpanDraft spanBetween(JournalEntry began, @Nullable JournalEntry ended, String key, String name) {
         long end = ended == null ? findings.endNanos() : ended.atNanos();
         SpanDraft draft = new SpanDraft(key, name, span(began.atNanos(), end));
         return switch (ended == null ? null : ended.event()) {

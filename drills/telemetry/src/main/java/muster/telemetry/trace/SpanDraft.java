@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SpanDraft {
 
     /** An event within a span. */
-    record Moment(long atNanos, String name) {}
+    record SpanEvent(long atNanos, String name) {}
 
     /** A reference to another span. */
     record Link(SpanContext to, String why) {}
@@ -28,7 +28,7 @@ final class SpanDraft {
     private final String name;
     private final Interval at;
     private final AttributesBuilder attributes = Attributes.builder();
-    private final List<Moment> moments = new ArrayList<>();
+    private final List<SpanEvent> moments = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
     private SpanKind kind = SpanKind.INTERNAL;
     private @Nullable SpanContext parent;
@@ -69,7 +69,7 @@ final class SpanDraft {
     }
 
     SpanDraft moment(long atNanos, String text) {
-        moments.add(new Moment(atNanos, clean(text)));
+        moments.add(new SpanEvent(atNanos, clean(text)));
         return this;
     }
 
@@ -114,7 +114,7 @@ final class SpanDraft {
         return attributes.build();
     }
 
-    List<Moment> moments() {
+    List<SpanEvent> moments() {
         return moments;
     }
 

@@ -74,7 +74,7 @@ public record TraceCollector(URI address) {
         }
         String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
         if (!text.isEmpty() && !text.startsWith("{")) {
-            return Optional.of("answered, but not as a collector of traces does");
+            return Optional.of("answered, but not as a trace collector");
         }
         Matcher rejected = REJECTED.matcher(text);
         return rejected.find() ? Optional.of("rejected %s spans".formatted(rejected.group(1))) : Optional.empty();

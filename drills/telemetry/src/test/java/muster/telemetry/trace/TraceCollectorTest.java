@@ -59,7 +59,7 @@ class TraceCollectorTest {
                 "200 | '' | ''",
                 "404 | {} | answered with HTTP status 404",
                 "503 | '' | answered with HTTP status 503",
-                "200 | <html>Welcome</html> | answered, but not as a collector of traces does",
+                "200 | <html>Welcome</html> | answered, but not as a trace collector",
                 "200 | {\"partialSuccess\":{\"rejectedSpans\":\"12\",\"errorMessage\":\"full\"}} | rejected 12 spans"
             })
     void response_isInterpretedAsOtlpDefines(int status, String answer, String complaint) throws Exception {

@@ -34,17 +34,17 @@ final class RegisterViolationText {
 
     static String circle(List<Operation> swaps) {
         Operation first = swaps.getFirst();
-        return "%s replaced %s, which came after %s itself: the updates go in a circle."
+        return "%s replaced %s, which came after %s itself: the updates form a cycle."
                 .formatted(who(first), name(first.expected()), first.argument());
     }
 
     static String reversed(ValueBlock.Reversal reversal) {
         Operation earlier = reversal.earlier();
         Operation later = reversal.later();
-        return "%s %s, %s before %s %s was sent, though %s stood later."
+        return "%s %s, %s before %s %s was sent, though %s was the value later."
                 .formatted(
                         who(earlier),
-                        did(earlier),
+                        describeResult(earlier),
                         after(earlier.returnNanos(), later.sentNanos()),
                         who(later).toLowerCase(Locale.ROOT),
                         about(later),
@@ -89,7 +89,7 @@ final class RegisterViolationText {
         };
     }
 
-    private static String did(Operation op) {
+    private static String describeResult(Operation op) {
         return "%s %s".formatted(op.mutates() ? "was acknowledged with" : "returned", name(value(op)));
     }
 

@@ -46,7 +46,7 @@ public final class Sessions {
     }
 
     /** The latest write of one client that a server is known to have, and the read that proves it. */
-    private record Shown(int write, int read) {}
+    private record ObservedWrite(int write, int read) {}
 
     private Sessions(OperationList history, WrittenValues values) {
         this.history = history;
@@ -133,17 +133,17 @@ public final class Sessions {
     private void shown(int[] reads) {
         int[] returned = ordered(reads, history::returnNanos);
         Map<Integer, Session> sessions = new HashMap<>();
-        Map<Integer, Shown> latest = new HashMap<>();
+        Map<Integer, ObservedWrite> latest = new HashMap<>();
         NewestValues newest = new NewestValues(history, values);
         int next = 0;
         for (int read : reads) {
             for (; next < returned.length && history.returnNanos(returned[next]) < history.sentNanos(read); next++) {
-                Shown shown = new Shown(values.write(returned[next]), returned[next]);
+                ObservedWrite shown = new ObservedWrite(values.write(returned[next]), returned[next]);
                 if (shown.write() == NewestValues.NONE) {
                     continue;
                 }
                 int client = history.client(shown.write());
-                Shown before = latest.get(client);
+                ObservedWrite before = latest.get(client);
                 if (before == null || history.sentNanos(shown.write()) > history.sentNanos(before.write())) {
                     latest.put(client, shown);
                     // A client without acknowledged calls has no dependencies.
@@ -157,12 +157,12 @@ public final class Sessions {
         }
     }
 
-    private void followed(Guarantee guarantee, int read, int known, Map<Integer, Shown> latest) {
+    private void followed(Guarantee guarantee, int read, int known, Map<Integer, ObservedWrite> latest) {
         if (known == NewestValues.NONE) {
             return;
         }
         judge(guarantee, read, known, () -> {
-            Shown shown = Objects.requireNonNull(latest.get(history.client(known)));
+            ObservedWrite shown = Objects.requireNonNull(latest.get(history.client(known)));
             return SessionViolationText.shown(
                     history.get(known), history.get(shown.write()), history.get(shown.read()), history.get(read));
         });

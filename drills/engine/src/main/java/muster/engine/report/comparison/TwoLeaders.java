@@ -23,8 +23,8 @@ final class TwoLeaders {
 
     private static long overlap(Findings.Lane one, Findings.Lane other) {
         long overlap = 0;
-        for (Findings.Stretch mine : leaderTerms(one)) {
-            for (Findings.Stretch theirs : leaderTerms(other)) {
+        for (Findings.RolePeriod mine : leaderTerms(one)) {
+            for (Findings.RolePeriod theirs : leaderTerms(other)) {
                 long from = Math.max(mine.fromNanos(), theirs.fromNanos());
                 long to = Math.min(mine.toNanos(), theirs.toNanos());
                 overlap += Math.max(0, to - from);
@@ -33,7 +33,7 @@ final class TwoLeaders {
         return overlap;
     }
 
-    private static List<Findings.Stretch> leaderTerms(Findings.Lane lane) {
+    private static List<Findings.RolePeriod> leaderTerms(Findings.Lane lane) {
         return lane.stretches().stream()
                 .filter(stretch -> stretch.state().equals("leader"))
                 .toList();

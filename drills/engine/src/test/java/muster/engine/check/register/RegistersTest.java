@@ -114,7 +114,7 @@ class RegistersTest {
 
     @Test
     void circularReplacements_areViolation() {
-        broken(new Calls().swap("b", "a", 0, 9).swap("a", "b", 0, 9), "in a circle");
+        broken(new Calls().swap("b", "a", 0, 9).swap("a", "b", 0, 9), "form a cycle");
     }
 
     @Test

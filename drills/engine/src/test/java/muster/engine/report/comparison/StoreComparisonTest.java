@@ -74,8 +74,8 @@ class StoreComparisonTest {
     @Test
     void twoLeaders_areCountedWhileTheyOverlap() {
         List<Findings.Lane> lanes = List.of(
-                lane("p1", new Findings.Stretch(0, 10, "leader", 1), new Findings.Stretch(10, 20, "follower", 2)),
-                lane("p2", new Findings.Stretch(0, 4, "follower", 1), new Findings.Stretch(4, 20, "leader", 2)));
+                lane("p1", new Findings.RolePeriod(0, 10, "leader", 1), new Findings.RolePeriod(10, 20, "follower", 2)),
+                lane("p2", new Findings.RolePeriod(0, 4, "follower", 1), new Findings.RolePeriod(4, 20, "leader", 2)));
 
         assertThat(TwoLeaders.nanos(lanes)).isEqualTo(6);
     }
@@ -101,10 +101,10 @@ class StoreComparisonTest {
                 sample.exit(),
                 sample.phases(),
                 List.of(
-                        lane("p1", new Findings.Stretch(0, 12 * SECOND, "leader", 1)),
-                        lane("p2", new Findings.Stretch(0, 12 * SECOND, "leader", 2))),
+                        lane("p1", new Findings.RolePeriod(0, 12 * SECOND, "leader", 1)),
+                        lane("p2", new Findings.RolePeriod(0, 12 * SECOND, "leader", 2))),
                 Codec.read(
-                        Findings.Accounts.class,
+                        Findings.WriteCounts.class,
                         Codec.write(sample.accounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
 
         StoreComparison.Round round = StoreComparison.of(
@@ -154,7 +154,7 @@ class StoreComparisonTest {
                 .isEqualTo(comparison);
     }
 
-    private static Findings.Lane lane(String member, Findings.Stretch... stretches) {
+    private static Findings.Lane lane(String member, Findings.RolePeriod... stretches) {
         return new Findings.Lane(member, List.of(stretches));
     }
 
@@ -167,7 +167,7 @@ class StoreComparisonTest {
     }
 
     private Findings changed(
-            int exit, List<Findings.Phase> phases, List<Findings.Lane> lanes, Findings.Accounts accounts) {
+            int exit, List<Findings.Phase> phases, List<Findings.Lane> lanes, Findings.WriteCounts accounts) {
         return new Findings(
                 sample.schema(),
                 exit,
