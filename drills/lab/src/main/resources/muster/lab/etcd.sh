@@ -61,6 +61,14 @@ log_excerpt() {
         sed 's/^{.*"msg":"\([^"]*\)".*"error":"\(\([^"\\]\|\\.\)*\)".*/\1: \2/; s/^{.*"msg":"\([^"]*\)".*/\1/' | cut -c 1-300
 }
 
+# has_executed_etcd PID: exit 0 if find_process finds the new process from now on. Before that, env and setsid have etcd's arguments too, but
+# the process has no arguments at all while the kernel loads the next program.
+has_executed_etcd() {
+    find_process
+    [ -n "$pid" ] || return 1
+    case $(head -z -n 1 "/proc/$1/cmdline" 2>/dev/null | tr -d '\0') in '' | env | setsid) return 1 ;; esac
+}
+
 spawn() {
     exec 9<"$lab/$name"
     flock 9
@@ -94,9 +102,9 @@ spawn() {
         --logger=zap --log-outputs=stderr </dev/null >>"$log" 2>&1 9>&- &
     child=$!
     (echo "$child" >"$lab/$name/pid") 2>/dev/null || :
-    # The next holder of the lock must find the process, which has etcd's arguments only once it has executed etcd.
+    # start, and the next holder of the lock, must find the process.
     rounds=3000
-    while [ "$rounds" -gt 0 ] && find_process && [ -z "$pid" ]; do
+    while [ "$rounds" -gt 0 ] && ! has_executed_etcd "$child"; do
         case $(state_of "$child") in Z | gone) break ;; esac
         rounds=$((rounds - 1))
         sleep 0.01
