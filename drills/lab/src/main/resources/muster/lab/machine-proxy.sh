@@ -35,7 +35,7 @@ case $method in
         log=relays/$socket.log
         socat -d -d -lf "$log" "TCP-LISTEN:$port,bind=$address,fork,reuseaddr" "UNIX-CONNECT:relays/$socket" </dev/null >/dev/null 2>&1 &
         relay=$!
-        trap 'kill "$relay" 2>/dev/null; rm -f "$log"' EXIT
+        trap 'kill "$relay" 2>/dev/null || :; rm -f "$log"' EXIT
         until grep -q 'listening on' "$log" 2>/dev/null; do
             if ! kill -0 "$relay" 2>/dev/null; then
                 sed -n 's/.* E //p' "$log" | tail -n 1
