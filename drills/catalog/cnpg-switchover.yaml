@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: CloudNativePG switches over to a standby
-believes: A switchover that CloudNativePG is asked for loses no acknowledged write, and its former primary comes back as a standby by itself.
+believes: A CloudNativePG switchover loses no acknowledged write, and the former primary rejoins as a standby by itself.
 teaches: [switchover, maintenance, cloudnative-pg, replication]
 store: postgres
 workload: {kind: bank, clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

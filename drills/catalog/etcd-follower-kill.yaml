@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An etcd follower dies
-believes: Losing a follower costs no time without writes, no election and no acknowledged write.
+believes: Losing a follower causes no write outage and no election, and loses no acknowledged write.
 teaches: [consensus, quorum, fault-tolerance]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

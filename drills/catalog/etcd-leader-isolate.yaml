@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader is cut off from its peers
-believes: The majority elects and goes on, the old leader can commit nothing, and no acknowledged write is lost.
+believes: The majority elects a new leader, the old leader commits nothing, and no acknowledged write is lost.
 teaches: [network-partition, leader-election, stale-reads, quorum]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

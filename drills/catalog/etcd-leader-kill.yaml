@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader dies
-believes: Losing the leader costs one election without writes, and no acknowledged write.
+believes: Losing the leader stops writes for one election, and loses no acknowledged write.
 teaches: [consensus, leader-election, quorum]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

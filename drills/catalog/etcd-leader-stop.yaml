@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader shuts down cleanly
-believes: A leader that is asked to stop hands over first, so a planned restart costs almost no time without writes.
+believes: A leader transfers its leadership before it stops, so a planned restart causes almost no write outage.
 teaches: [leadership-transfer, maintenance, leader-election]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An etcd member is lost with its data and replaced
-believes: A lost member is replaced under load without a moment without writes, and until the new one votes the cluster tolerates no other loss.
+believes: A lost member is replaced under load without a write outage. Until the new member votes, the cluster tolerates no other failure.
 teaches: [membership, learner, quorum, recovery]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A network partition splits the etcd cluster
-believes: The part with the majority elects and goes on, the part with the old leader commits nothing, and both become one again.
+believes: The majority elects a new leader, the minority with the old leader commits nothing, and it rejoins when the partition ends.
 teaches: [network-partition, quorum, split-brain]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: etcd loses its quorum
-believes: Without a majority nothing can be written, what is left still answers local reads, and healing loses no acknowledged write.
+believes: Without a majority nothing can be written, the remaining members still answer local reads, and the recovery loses no acknowledged write.
 teaches: [quorum, consensus, stale-reads, disaster-recovery]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
@@ -22,7 +22,7 @@ runbook:
     Nothing can be changed through the Kubernetes API, and soon nothing can be read: kubectl times out, API servers restart. Pods keep
     running, but nothing replaces one that dies. etcd reports "etcdserver: no leader" or "request timed out".
   first:
-    - do: Count first. Ask each member by itself. This works without a quorum.
+    - do: Count first. Query each member separately. This works without a quorum.
       run: etcdctl endpoint status -w table
       shows: |
         Write down `RAFT TERM` and `RAFT INDEX` of each member that answers. The highest term, and among equals the highest index, has the

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: etcd's database is full
-believes: A full quota stops every write and loses none, reads go on, and freeing space takes seconds.
+believes: A full quota stops every write and loses none, reads continue, and freeing space takes seconds.
 teaches: [capacity, disaster-recovery, alarms]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Every etcd member is restarted in turn
-believes: One member at a time, and never the next before the last has caught up, costs no more than a handover of leadership.
+believes: If each member catches up before the next one restarts, a rolling restart costs only leadership transfers.
 teaches: [maintenance, upgrade, leadership-transfer]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: What a controller sees while etcd loses its leader
-believes: Locks by resourceVersion hold and fresh reads are never stale, while lists from a cut-off server's cache come from the past.
+believes: Optimistic locking by resourceVersion holds and quorum reads are never stale, but an isolated server's cache returns stale lists.
 teaches: [optimistic-locking, stale-reads, network-partition]
 store: kubernetes
 workload: {clients: 9, rate: 45/s, keys: 8, reads: 30%, swaps: 40%, deadline: 1s}

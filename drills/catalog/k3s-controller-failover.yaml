@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
-title: The server whose controllers act dies
-believes: Another server takes the controller-manager's lease once it has run out; until then nothing is replaced, and nothing is forgotten.
+title: The active controller manager's server dies
+believes: Another server takes the controller-manager's lease after it expires; until then controllers make no progress, but no work is lost.
 teaches: [leases, leader-election, reconciliation]
 store: k3s-controllers
 workload: {kind: insert, clients: 6, rate: 4/s, keys: 8, reads: 25%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
-title: The server that schedules dies
-believes: Another server takes the scheduler's lease once it has run out; until then no pod gets a node, and none is forgotten.
+title: The active scheduler's server dies
+believes: Another server takes the scheduler's lease after it expires; until then pods stay pending, but none is lost.
 teaches: [leases, leader-election, scheduling]
 store: k3s-scheduler
 workload: {kind: insert, clients: 6, rate: 4/s, keys: 8, reads: 25%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A K3s node with the PostgreSQL primary is lost
-believes: etcd and the API are back after one election, pods elsewhere never stop; PostgreSQL waits for an order, and Kubernetes gives none.
+believes: etcd and the API are back after one election, pods on other nodes keep running; PostgreSQL needs a promotion, which Kubernetes does not perform.
 teaches: [fate-sharing, failover, node-failure, rpo]
 store: postgres
 also-observe: [etcd, k3s-pods]

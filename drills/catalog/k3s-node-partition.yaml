@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A K3s node with the PostgreSQL primary is isolated
-believes: Kubernetes does no fencing; the old primary acknowledges the writes that reach it until the partition ends, and each such write is named and salvaged.
+believes: Kubernetes does no fencing; the old primary acknowledges the writes that reach it until the partition ends, and each such write is identified and salvaged.
 teaches: [fate-sharing, split-brain, fencing, partition]
 store: postgres
 also-observe: [etcd, k3s-pods]

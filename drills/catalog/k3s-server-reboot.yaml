@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A K3s server is rebooted
-believes: A clean reboot hands leadership over, costs writes less than an election, and the server comes back by itself.
+believes: A clean reboot transfers the leadership, stops writes for less time than an election, and the server comes back by itself.
 teaches: [maintenance, leadership-transfer, redundancy]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=drill.schema.json
-title: A K3s cluster goes back to a snapshot of etcd
+title: A K3s cluster is restored from an etcd snapshot
 believes: A restore brings back all data of the snapshot, and discards every write that was acknowledged after it.
 teaches: [snapshot, disaster-recovery, quorum, recovery]
 store: etcd

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Patroni switches over to a standby
-believes: A switchover that Patroni is asked for loses no acknowledged write, and its former primary comes back as a standby by itself.
+believes: A Patroni switchover loses no acknowledged write, and the former primary rejoins as a standby by itself.
 teaches: [switchover, maintenance, patroni, replication]
 store: postgres
 workload: {kind: bank, clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The PostgreSQL primary's clock jumps
-believes: PostgreSQL orders its writes by the log and not by the clock; a wrong clock loses none of them, and lies about when they were made.
+believes: PostgreSQL orders its writes by the log and not by the clock; a wrong clock loses none of them, but their timestamps are wrong.
 teaches: [clocks, replication, commit-timestamps]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The PostgreSQL primary's disk is full
-believes: A primary that cannot write its log ends at once; no acknowledged write is lost, and it comes back once there is space.
+believes: A primary that cannot write its WAL crashes at once; no acknowledged write is lost, and it comes back once there is space.
 teaches: [capacity, durability, write-ahead-log]
 store: postgres
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}

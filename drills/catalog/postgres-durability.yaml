@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
-title: What a PostgreSQL commit promises, level by level
-believes: From remote-write on, a failover loses no acknowledged write; below that it does, and each level costs its own wait.
+title: PostgreSQL durability at each commit level
+believes: From remote-write on, a failover loses no acknowledged write; lower levels can lose writes, and higher levels add latency.
 teaches: [durability, synchronous-replication, rpo]
 store: postgres
 workload: {kind: insert, clients: 8, rate: 200/s, keys: 16, reads: 20%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A PostgreSQL standby is rebuilt after data loss
-believes: A standby whose data are gone is copied from the primary while clients write; they go on writing, and no write is lost.
+believes: A standby that lost its data is rebuilt from the primary under load; writes continue, and none is lost.
 teaches: [base-backup, replication-slots, redundancy]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A planned PostgreSQL switchover
-believes: A primary that shuts down cleanly has sent everything first, so that a switchover loses no acknowledged write.
+believes: A primary that shuts down cleanly sends all its WAL first, so a switchover loses no acknowledged write.
 teaches: [switchover, maintenance, replication]
 store: postgres
 workload: {kind: bank, clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}

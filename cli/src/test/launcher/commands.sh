@@ -59,7 +59,7 @@ ln -s . "$scratch/é '\$x"
 muster plan "$scratch/é '\$x/own.yaml"
 check "arguments arrive unchanged inside the lab" ended 0
 muster run etcd-disk-full --confirm lab
-check "a disk that is not a member's own is never filled" all 'ended 3' 'on_stderr "no file system of its own"' \
+check "a disk that is not a member's own is never filled" all 'ended 3' 'on_stderr "no separate file system"' \
     'on_stderr "lab up --etcd 3 --timers stock --disk-limit 512M"'
 
 # Presses Ctrl-C in a separate terminal while a member is down.

@@ -46,7 +46,7 @@ check "the lab comes up, and says how tools of this machine reach it" all 'ended
 muster lab up --postgres 2 --disk-limit 512M
 check "the lab comes up once" all 'ended 0' 'on_stderr "already up"'
 muster status
-check "status tells a healthy lab" all 'ended 0' 'printed "healthy, tolerates 1 more"' 'printed "3 of 3 voters say so"'
+check "status tells a healthy lab" all 'ended 0' 'printed "healthy, tolerates 1 more"' 'printed "3 of 3 voters agree"'
 if [ "$(id -u)" != 0 ]; then
     muster tour
     check "the tour shows three failures" all '[ "$code" -le 2 ]' 'printed "3 of 3: Two PostgreSQL primaries"' 'printed "learned"'

@@ -53,10 +53,10 @@ public final class Main {
         Terminal terminal = context.terminal();
         List<String> arguments = context.arguments();
         CommandLine command = Commands.of(context);
-        ErrorReporter failures = new ErrorReporter(terminal, arguments);
-        command.setParameterExceptionHandler(failures);
-        command.setExecutionExceptionHandler(failures);
-        command.setExecutionStrategy(parsed -> execute(parsed, context, failures));
+        ErrorReporter errorReporter = new ErrorReporter(terminal, arguments);
+        command.setParameterExceptionHandler(errorReporter);
+        command.setExecutionExceptionHandler(errorReporter);
+        command.setExecutionStrategy(parsed -> execute(parsed, context, errorReporter));
         command.setOut(writer(terminal.help()));
         command.setErr(writer(terminal.err()));
         command.setColorScheme(CommandLine.Help.defaultColorScheme(
@@ -65,11 +65,11 @@ public final class Main {
         try {
             return command.execute(arguments.toArray(String[]::new));
         } catch (VirtualMachineError | AssertionError | LinkageError e) {
-            return failures.defect(e);
+            return errorReporter.defect(e);
         }
     }
 
-    private static int execute(CommandLine.ParseResult parsed, CliContext context, ErrorReporter failures) {
+    private static int execute(CommandLine.ParseResult parsed, CliContext context, ErrorReporter errorReporter) {
         Integer help = CommandLine.executeHelpRequest(parsed);
         if (help != null) {
             return help;
@@ -81,7 +81,8 @@ public final class Main {
         try {
             context.state().restrictToOwner();
         } catch (UserException e) {
-            return failures.handleExecutionException(e, parsed.commandSpec().commandLine(), parsed);
+            return errorReporter.handleExecutionException(
+                    e, parsed.commandSpec().commandLine(), parsed);
         } catch (IOException e) {
             // Continue: reverting faults is more important than file permissions.
             context.terminal()

@@ -165,10 +165,10 @@ class BadInputTest {
         Typed output = muster(List.of("report", "observe"));
 
         assertThat(output.exit()).isEqualTo(3);
-        assertThat(oneLine(output.out() + output.err())).contains("journal.jsonl: a torn last line was dropped");
+        assertThat(oneLine(output.out() + output.err())).contains("journal.jsonl: an incomplete last line was ignored");
         Typed json = muster(List.of("report", "observe", "-o", "json"));
         assertThat(json.exit()).isEqualTo(3);
-        assertThat(json.out()).contains("journal.jsonl: a torn last line was dropped", "the run was cut off");
+        assertThat(json.out()).contains("journal.jsonl: an incomplete last line was ignored", "the run did not finish");
     }
 
     @Test

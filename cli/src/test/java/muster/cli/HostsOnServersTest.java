@@ -164,7 +164,7 @@ final class HostsOnServersTest {
                 .contains("--ssh");
         Typed status = muster("status", "--site", "shut");
         assertThat(status.exit()).as(status.out()).isEqualTo(1);
-        assertThat(status.out()).contains("Connection refused", "2 of 3 voters say so");
+        assertThat(status.out()).contains("Connection refused", "2 of 3 voters agree");
     }
 
     private static String flat(Typed typed) {
@@ -189,7 +189,7 @@ final class HostsOnServersTest {
             assertThat(run.out())
                     .containsPattern("lost-writes +holds")
                     .containsPattern("fault-effective +holds")
-                    .contains(nodes.getFirst().name() + " is asked through a tunnel");
+                    .contains(nodes.getFirst().name() + " is reached through a tunnel");
         }
         assertThat(muster("run", "etcd-quota-full", "--site", "old").err()).contains("quota-full");
         assertThat(muster("status", "--site", "old").exit()).isZero();

@@ -54,12 +54,12 @@ final class InvalidArguments {
                         List.of("lab", "up", "--k3s", "1", "--k3s-program", "/etc"),
                         3,
                         "/etc is not an executable file",
-                        "name the k3s program itself"),
+                        "use the path of the k3s program"),
                 Arguments.of(
                         List.of("lab", "up", "--k3s", "1", "--k3s-program", "/bin/sh", "--k3s-images", "/none"),
                         3,
                         "--k3s-images: there is no folder /none",
-                        "name the folder of K3s's archive of images"),
+                        "use the folder with K3s's image archive"),
                 Arguments.of(List.of("lab", "up", "--etcd", "many"), 64, "many", "muster lab up --help"),
                 Arguments.of(
                         List.of("lab", "up", "--disk-limit", "much"),

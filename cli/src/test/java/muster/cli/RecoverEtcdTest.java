@@ -33,7 +33,7 @@ class RecoverEtcdTest {
     /** Leaves the journal of a recovery that was killed after the confirmation. */
     private void interrupt(String id, String name) {
         List<RecoverableServer> servers = List.of(new RecoverableServer("n1", "127.0.0.1", "/data"));
-        RecoveryEntry.Started begun = new RecoveryEntry.Started(
+        RecoveryEntry.Started startEntry = new RecoveryEntry.Started(
                 id,
                 name,
                 Instant.now(),
@@ -42,7 +42,7 @@ class RecoverEtcdTest {
                 servers,
                 List.of(),
                 new RecoveryEntry.SshCluster("/etc/my ssh", "ca"));
-        RecoveryJournal.begin(new StateFolder(folder.resolve("state")).recoveries(), begun)
+        RecoveryJournal.begin(new StateFolder(folder.resolve("state")).recoveries(), startEntry)
                 .close();
     }
 

@@ -86,7 +86,7 @@ final class SiteTest {
     void incompleteReconciliation_isContinuedOnItsStatefulSet() throws Exception {
         add();
         String cluster = Kubeconfig.read(kubeconfig, "test").cluster();
-        ReconcileEntry.Started begun = new ReconcileEntry.Started(
+        ReconcileEntry.Started startEntry = new ReconcileEntry.Started(
                 "20260102T030405Z",
                 cluster + " shop/pg",
                 "pg-1",
@@ -94,7 +94,7 @@ final class SiteTest {
                 Instant.EPOCH,
                 new SplitBrainReport("7", new TimelineHistory.Fork(1, 42), List.of(), List.of(), List.of()),
                 List.of());
-        StepJournal.begin(new StateFolder(folder.resolve("a state")).reconciliations(), begun)
+        StepJournal.begin(new StateFolder(folder.resolve("a state")).reconciliations(), startEntry)
                 .close();
 
         Typed heal = muster("heal");
@@ -141,9 +141,9 @@ final class SiteTest {
         add();
         muster("site", "allow", "prod");
         RecoverableServer server = new RecoverableServer("n2", "127.0.0.2", "/data");
-        RecoveryEntry.Started begun =
+        RecoveryEntry.Started startEntry =
                 new RecoveryEntry.Started("r1", "prod", Instant.now(), "n2", "", List.of(server), List.of());
-        RecoveryJournal.begin(new StateFolder(folder.resolve("a state")).recoveries(), begun)
+        RecoveryJournal.begin(new StateFolder(folder.resolve("a state")).recoveries(), startEntry)
                 .close();
 
         Typed refused = muster("run", "etcd-leader-kill", "--site", "prod");

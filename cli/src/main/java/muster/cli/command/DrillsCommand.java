@@ -84,12 +84,12 @@ public final class DrillsCommand implements Callable<Integer> {
         @Override
         public Integer call() {
             Terminal terminal = context.terminal();
-            SourcedDrill script = context.drills().find(name);
+            SourcedDrill sourced = context.drills().find(name);
             terminal.out()
                     .print(
                             format.json()
-                                    ? Codec.writeIndented(script.drill()) + "\n"
-                                    : new DrillScreen(terminal.outStyle()).show(script.drill(), script.text()));
+                                    ? Codec.writeIndented(sourced.drill()) + "\n"
+                                    : new DrillScreen(terminal.outStyle()).show(sourced.drill(), sourced.text()));
             terminal.out().flush();
             return 0;
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = "Grade an exam again, and compare with its result file. Read-only.",
-        footer = {"", "Exit: 0 the result is what the evidence shows, 1 it differs.", "", "  muster exam check"})
+        footer = {"", "Exit: 0 the result matches the evidence, 1 it differs.", "", "  muster exam check"})
 public final class ExamCheckCommand implements Callable<Integer> {
 
     private static final int DIFFERS = 1;
@@ -51,7 +51,7 @@ public final class ExamCheckCommand implements Callable<Integer> {
         if (found.equals(exam.marks())) {
             context.terminal()
                     .out()
-                    .println("%s is what the evidence shows: %d of %d tasks passed"
+                    .println("%s matches the evidence: %d of %d tasks passed"
                             .formatted(context.shorten(result), exam.passed(), found.size()));
             return Exit.OK;
         }

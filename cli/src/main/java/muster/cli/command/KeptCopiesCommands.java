@@ -121,7 +121,7 @@ public final class KeptCopiesCommands {
     /** {@code muster reconcile open COPY}. */
     @Command(
             name = "open",
-            description = "Look into a copy with psql.",
+            description = "Open a copy with psql.",
             footer = {
                 "",
                 "Starts a read-only server on a second copy, which no other machine can reach,",
@@ -165,7 +165,7 @@ public final class KeptCopiesCommands {
     }
 
     /** {@code muster reconcile delete COPY}. */
-    @Command(name = "delete", description = "Delete a copy, with everything that only it has.")
+    @Command(name = "delete", description = "Delete a copy permanently.")
     public static final class Delete implements Callable<Integer> {
 
         @Mixin
@@ -197,7 +197,7 @@ public final class KeptCopiesCommands {
                 String typed = confirm != null
                         ? confirm
                         : new TerminalPrompt(context)
-                                .ask("This deletes %s of %s for good. Type %s to continue: "
+                                .ask("This permanently deletes %s of %s. Type %s to continue: "
                                         .formatted(ByteSize.describe(found.bytes()), found.server(), found.name()));
                 if (!found.name().equals(typed)) {
                     throw UserException.usage(

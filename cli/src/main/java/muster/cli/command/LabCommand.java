@@ -103,9 +103,9 @@ public final class LabCommand implements Callable<Integer> {
             if (k3s.given()) {
                 flags.refuseWith("--k3s");
             }
-            Optional<K3sLabSpec> order = k3s.order();
-            if (order.isPresent()) {
-                if (new LabUpProgress(context).upK3s(order.get()).already()) {
+            Optional<K3sLabSpec> spec = k3s.order();
+            if (spec.isPresent()) {
+                if (new LabUpProgress(context).upK3s(spec.get()).already()) {
                     context.terminal().err().println("The lab is already up.");
                 }
                 return status(context, format);

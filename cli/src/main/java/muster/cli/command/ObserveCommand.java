@@ -104,15 +104,15 @@ public final class ObserveCommand implements Callable<Integer> {
                     "muster observe --store postgres");
         }
         Drill drill = (throughput ? Observation.THROUGHPUT : Observation.OBSERVE).drill(watched, store, List.of());
-        DrillCommandRunner recorder =
+        DrillCommandRunner drillRunner =
                 new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, null), metrics);
         String text = "# observed for " + length + "\n";
         if (site != null) {
             lab.refuseWith("--site");
             return new SiteSession(context, site, pods.set())
-                    .inside(drill, cluster -> recorder.record(drill, text, cluster));
+                    .inside(drill, cluster -> drillRunner.record(drill, text, cluster));
         }
         pods.refuseWithoutSite();
-        return new LabSession(context, keep).forDrill(drill, lab, cluster -> recorder.record(drill, text, cluster));
+        return new LabSession(context, keep).forDrill(drill, lab, cluster -> drillRunner.record(drill, text, cluster));
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Something fails within two minutes. You notice, diagnose and repair it with your",
-            "own tools; Muster takes the times, and shows them next to what happened. After",
+            "own tools; Muster measures your times and shows them with the events. After",
             "15 minutes it repairs everything itself.",
             "",
             "On a site, a member of etcd or a PostgreSQL pod fails. Its node recovers at the",

@@ -218,8 +218,8 @@ public final class ReconcileCommand implements Callable<Integer> {
         }
         WinnerSelection selection = selection();
         String wins = selection.winner(findings.get());
-        SplitBrainReport seen = selection.from(findings.get(), wins);
-        String loses = seen.sides().getFirst().server();
+        SplitBrainReport report = selection.from(findings.get(), wins);
+        String loses = report.sides().getFirst().server();
         if (!format.json()) {
             context.terminal()
                     .out()
@@ -228,7 +228,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         }
         selection.requireConfirmation(wins, loses);
         try (StepJournal journal =
-                Reconciliation.begin(splitBrain, context.state().reconciliations(), servers.id(), seen)) {
+                Reconciliation.begin(splitBrain, context.state().reconciliations(), servers.id(), report)) {
             return perform(servers, splitBrain, acknowledgements, journal);
         }
     }
@@ -236,12 +236,12 @@ public final class ReconcileCommand implements Callable<Integer> {
     private void warnOfRoom(ReconciledServers servers, SplitBrainReport findings) throws InterruptedException {
         for (SplitBrainReport each : List.of(findings, findings.mirrored())) {
             String server = each.sides().getFirst().server();
-            LosingNode.CopySpace room =
+            LosingNode.CopySpace space =
                     servers.node(server, each.sides().getLast().server()).room();
-            if (!room.fits()) {
+            if (!space.fits()) {
                 context.terminal()
                         .out()
-                        .print(new SplitBrainScreen(context.terminal().outStyle()).noRoom(server, room));
+                        .print(new SplitBrainScreen(context.terminal().outStyle()).noRoom(server, space));
             }
         }
     }
@@ -377,8 +377,8 @@ public final class ReconcileCommand implements Callable<Integer> {
         context.terminal().out().flush();
     }
 
-    private void print(JsonOutput shown) {
-        context.terminal().out().println(Codec.writeIndented(shown));
+    private void print(JsonOutput output) {
+        context.terminal().out().println(Codec.writeIndented(output));
     }
 
     private void println(String sentence) {

@@ -100,26 +100,26 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        RecoverableCluster place = cluster.cluster(context, lost);
-        try (NodeAccess access = place.nodeAccess()) {
+        RecoverableCluster recoverable = cluster.cluster(context, lost);
+        try (NodeAccess access = recoverable.nodeAccess()) {
             EtcdRecovery recovery = new EtcdRecovery(access);
             if (dryRun) {
-                return show(begun(recovery, place, participants(place, access)));
+                return show(begun(recovery, recoverable, participants(recoverable, access)));
             }
             try (StateLock _ = StateLock.take(context.state(), context.command())) {
                 requireNothingOpen();
                 Optional<RecoveryJournal> open =
-                        RecoveryJournal.unfinished(context.state().recoveries(), place.name());
+                        RecoveryJournal.unfinished(context.state().recoveries(), recoverable.name());
                 if (open.isPresent()) {
                     try (RecoveryJournal journal = open.get()) {
-                        place.requireSame(journal.begun(), access);
-                        return locked(place, journal.begun().servers(), access, () -> resume(recovery, journal));
+                        recoverable.requireSame(journal.begun(), access);
+                        return locked(recoverable, journal.begun().servers(), access, () -> resume(recovery, journal));
                     }
                 }
-                Servers servers = participants(place, access);
+                Servers servers = participants(recoverable, access);
                 // Report any obstacle before the nodes are locked, because some nodes may be lost permanently.
-                var _ = begun(recovery, place, servers);
-                return locked(place, servers.left(), access, () -> begin(recovery, place, servers));
+                var _ = begun(recovery, recoverable, servers);
+                return locked(recoverable, servers.left(), access, () -> begin(recovery, recoverable, servers));
             }
         }
     }
@@ -142,15 +142,15 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
      * process armed it.
      */
     private int locked(
-            RecoverableCluster place, List<RecoverableServer> servers, NodeAccess access, LockedAction inside)
+            RecoverableCluster recoverable, List<RecoverableServer> servers, NodeAccess access, LockedAction action)
             throws InterruptedException {
         try (SiteLock lock = SiteLock.take(
-                        place.lockable(servers, access),
+                        recoverable.lockable(servers, access),
                         context.command(),
                         new LockRecord(context.state().heldLock()));
                 // Continue if the lock is lost, for example after a halt. A halt does not stop recoveries.
                 var _ = new LeaseRenewer(lock, why -> {})) {
-            return inside.call();
+            return action.call();
         }
     }
 
@@ -166,11 +166,12 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
         return run(recovery, journal);
     }
 
-    private int begin(EtcdRecovery recovery, RecoverableCluster place, Servers servers) throws InterruptedException {
-        RecoveryEntry.Started begun = begun(recovery, place, servers);
-        show(begun);
-        requireName(place);
-        try (RecoveryJournal journal = RecoveryJournal.begin(context.state().recoveries(), begun)) {
+    private int begin(EtcdRecovery recovery, RecoverableCluster recoverable, Servers servers)
+            throws InterruptedException {
+        RecoveryEntry.Started startEntry = begun(recovery, recoverable, servers);
+        show(startEntry);
+        requireName(recoverable);
+        try (RecoveryJournal journal = RecoveryJournal.begin(context.state().recoveries(), startEntry)) {
             return run(recovery, journal);
         }
     }
@@ -183,8 +184,8 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
      */
     private record Servers(ServerDiscovery.DiscoveredCluster found, List<RecoverableServer> left) {}
 
-    private Servers participants(RecoverableCluster place, NodeAccess access) throws InterruptedException {
-        ServerDiscovery.DiscoveredCluster found = place.servers(access);
+    private Servers participants(RecoverableCluster recoverable, NodeAccess access) throws InterruptedException {
+        ServerDiscovery.DiscoveredCluster found = recoverable.servers(access);
         lost.forEach(node -> requireServer(node, found.servers()));
         return new Servers(
                 found,
@@ -193,30 +194,30 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                         .toList());
     }
 
-    private RecoveryEntry.Started begun(EtcdRecovery recovery, RecoverableCluster place, Servers servers)
+    private RecoveryEntry.Started begun(EtcdRecovery recovery, RecoverableCluster recoverable, Servers servers)
             throws InterruptedException {
         List<MemberReport> accounts = recovery.survey(servers.found().servers());
         requireNoOther(accounts);
-        MemberReport chosen =
-                new SurvivorSelection(place.name(), accounts).choose(survivor, Set.copyOf(lost), snapshot != null);
+        MemberReport chosen = new SurvivorSelection(recoverable.name(), accounts)
+                .choose(survivor, Set.copyOf(lost), snapshot != null);
         servers.found().requireEveryVoter();
         Instant now = Instant.now();
         return new RecoveryEntry.Started(
                 NAME.format(now),
-                place.name(),
+                recoverable.name(),
                 now,
                 chosen.node(),
                 snapshot == null ? "" : snapshot,
                 servers.left(),
                 accounts,
-                place.ssh(servers.found()));
+                recoverable.ssh(servers.found()));
     }
 
     /** The same servers may be recovered already under another name: as a site, or by the names of the servers. */
     private void requireNoOther(List<MemberReport> accounts) {
         List<RecoveryEntry.Started> open = OpenRecovery.all(context.sites()).stream()
-                .filter(begun ->
-                        accounts.stream().anyMatch(account -> begun.id().equals(account.taken())))
+                .filter(startEntry ->
+                        accounts.stream().anyMatch(account -> startEntry.id().equals(account.taken())))
                 .toList();
         if (!open.isEmpty()) {
             throw OpenRecovery.refusal(open);
@@ -232,15 +233,15 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
         }
     }
 
-    private int show(RecoveryEntry.Started begun) {
-        context.terminal().out().print(new RecoveryScreen().plan(begun, EtcdRecovery.steps(begun)));
+    private int show(RecoveryEntry.Started startEntry) {
+        context.terminal().out().print(new RecoveryScreen().plan(startEntry, EtcdRecovery.steps(startEntry)));
         context.terminal().out().flush();
         return WOULD;
     }
 
     private int run(EtcdRecovery recovery, RecoveryJournal journal) throws InterruptedException {
         try {
-            EtcdRecovery.RecoveryResult ending = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
+            EtcdRecovery.RecoveryResult recoveryResult = recovery.run(journal, new EtcdRecovery.RecoveryListener() {
                 @Override
                 public void begins(PlannedStep step) {
                     println("  %s  %s: %s".formatted(step.verb(), step.server().node(), step.command()));
@@ -256,7 +257,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                     .print(new RecoveryScreen()
                             .ending(
                                     journal.begun(),
-                                    ending,
+                                    recoveryResult,
                                     context.shorten(journal.folder().resolve(EtcdRecovery.LOST))));
             return Exit.OK;
         } catch (ClusterException | UserException e) {
@@ -271,18 +272,18 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
         }
     }
 
-    private void requireName(RecoverableCluster place) {
-        String name = place.name();
+    private void requireName(RecoverableCluster recoverable) {
+        String name = recoverable.name();
         String typed =
                 confirm == null ? new TerminalPrompt(context).ask("Type %s to continue: ".formatted(name)) : confirm;
-        if (typed == null || !place.isNamed(typed)) {
+        if (typed == null || !recoverable.isNamed(typed)) {
             throw UserException.usage(
                     ErrorMessage.of(
                             "recovery-not-confirmed",
                             "the recovery stops the cluster and rebuilds it from one server. To confirm, type %s%s",
                             name,
                             typed == null ? "" : " (got \"%s\")".formatted(typed)),
-                    Suggestion.of("%s --confirm %s", place.command(), name));
+                    Suggestion.of("%s --confirm %s", recoverable.command(), name));
         }
     }
 

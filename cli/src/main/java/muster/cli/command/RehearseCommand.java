@@ -42,14 +42,14 @@ import picocli.CommandLine.Parameters;
 /** {@code muster runbook rehearse DRILL}. */
 @Command(
         name = "rehearse",
-        description = "Break a cluster, and follow the page of that failure.",
+        description = "Inject a failure and follow its runbook.",
         footer = {
             "",
-            "Shows each step of the page, runs its command if you agree, and takes the time.",
+            "Shows each runbook step, runs its command if you agree, and measures the time.",
             "The failure lasts until you have mitigated it, at most 20 minutes. It must be",
             "one of a process: killed, stopped or paused.",
             "",
-            "--unattended runs the drill and the commands that only read: those before",
+            "--unattended runs the drill and the read-only commands: those before",
             "\"Verify\" while the fault is active, the others after the recovery.",
             "",
             "--site does the same on your own cluster, within the limits of muster site",
@@ -68,7 +68,7 @@ public final class RehearseCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DRILL", description = "Name of an etcd or PostgreSQL drill.")
     private String name = "";
 
-    @Option(names = "--unattended", description = "Ask nothing; run the commands that only read.")
+    @Option(names = "--unattended", description = "Run the read-only commands without prompts.")
     private boolean unattended;
 
     @Option(names = "--record", description = "Store the outputs and figures for the pages.")
@@ -101,12 +101,12 @@ public final class RehearseCommand implements Callable<Integer> {
         if (site == null) {
             context.launcher().enterLab();
         }
-        SourcedDrill script = context.drills().find(name);
-        return site == null ? inLab(script) : onSite(script, site);
+        SourcedDrill sourced = context.drills().find(name);
+        return site == null ? inLab(sourced) : onSite(sourced, site);
     }
 
-    private int inLab(SourcedDrill script) throws IOException, InterruptedException {
-        Drill drill = script.drill();
+    private int inLab(SourcedDrill sourced) throws IOException, InterruptedException {
+        Drill drill = sourced.drill();
         if (!SiteKind.of(drill).contains(SiteKind.lab)) {
             throw UserException.usage(
                     ErrorMessage.of(
@@ -124,19 +124,19 @@ public final class RehearseCommand implements Callable<Integer> {
         try (OpenCluster cluster = context.sites().drillCluster(drill.store())) {
             BlastRadiusConfirmation confirmation =
                     new BlastRadiusConfirmation(context, cluster.site().name());
-            return finish(script, SiteKind.lab, rehearsal(page).run(script, cluster, servers, confirmation));
+            return finish(sourced, SiteKind.lab, rehearsal(page).run(sourced, cluster, servers, confirmation));
         }
     }
 
-    private int onSite(SourcedDrill script, String chosen) throws InterruptedException {
-        Drill drill = script.drill();
+    private int onSite(SourcedDrill sourced, String chosen) throws InterruptedException {
+        Drill drill = sourced.drill();
         SiteKind kind = RunbookCommand.kind(context, chosen);
         SiteSession session = new SiteSession(context, chosen);
         if (!kind.measures(drill)) {
             AttendedRehearsal attended = new AttendedRehearsal(context, drill);
             return session.inside(attended.observation(), cluster -> {
                 List<PageCommand> page = page(drill, kind, chosen);
-                return finish(script, kind, attended.run(page, cluster, new SitePageServers(cluster, page)));
+                return finish(sourced, kind, attended.run(page, cluster, new SitePageServers(cluster, page)));
             });
         }
         return session.inside(drill, cluster -> {
@@ -145,7 +145,7 @@ public final class RehearseCommand implements Callable<Integer> {
             SitePageServers servers = new SitePageServers(cluster, page);
             servers.requireWorking();
             BlastRadiusConfirmation confirmation = new BlastRadiusConfirmation(context, confirm);
-            return finish(script, kind, rehearsal(page).run(script, cluster, servers, confirmation));
+            return finish(sourced, kind, rehearsal(page).run(sourced, cluster, servers, confirmation));
         });
     }
 
@@ -158,14 +158,14 @@ public final class RehearseCommand implements Callable<Integer> {
         return new UnattendedRehearsal(context, page, Duration.ofSeconds(after));
     }
 
-    private int finish(SourcedDrill script, SiteKind kind, RehearsedPage result) {
+    private int finish(SourcedDrill sourced, SiteKind kind, RehearsedPage result) {
         result.commands().forEach(this::print);
         if (!result.complete()) {
             context.terminal().err().println("The fault was never active, so no command of the page was tried in it.");
             return 1;
         }
         if (record) {
-            context.terminal().err().println("Written: " + store(script.drill(), kind, result));
+            context.terminal().err().println("Written: " + store(sourced.drill(), kind, result));
         }
         return result.verified() ? Exit.OK : 1;
     }

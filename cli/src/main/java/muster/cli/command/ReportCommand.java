@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         description = "Rebuild the report of a run from its recorded evidence.",
         footer = {
             "",
-            "Exit, as of the run: 0 all holds, 1 broken, 2 undecided, 4 faults left open.",
+            "Exit, as for the run: 0 all holds, 1 broken, 2 undecided, 4 faults left open.",
             "",
             "  muster report",
             "  muster report etcd-leader-kill",
@@ -95,7 +95,7 @@ public final class ReportCommand implements Callable<Integer> {
             terminal.out().flush();
             return;
         }
-        Findings.CheckResult judged = findings.verdicts().stream()
+        Findings.CheckResult checked = findings.verdicts().stream()
                 .filter(verdict -> verdict.check().equals(explain))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
@@ -111,11 +111,12 @@ public final class ReportCommand implements Callable<Integer> {
                         "muster report"));
         terminal.out()
                 .println("%s: %s. %s"
-                        .formatted(judged.check(), terminal.outStyle().verdict(judged.verdict()), judged.measured()));
-        Paragraph.wrap(judged.why(), Paragraph.COLUMNS).forEach(terminal.out()::println);
-        judged.witness().forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
-        if (judged.counts() != null) {
-            counts(judged.counts()).forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
+                        .formatted(
+                                checked.check(), terminal.outStyle().verdict(checked.verdict()), checked.measured()));
+        Paragraph.wrap(checked.why(), Paragraph.COLUMNS).forEach(terminal.out()::println);
+        checked.witness().forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
+        if (checked.counts() != null) {
+            counts(checked.counts()).forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
         }
     }
 

@@ -79,18 +79,19 @@ public final class RunCommand implements Callable<Integer> {
         if (site == null) {
             context.launcher().enterLab();
         }
-        SourcedDrill script = context.drills().find(drill);
-        DrillCommandRunner recorder =
+        SourcedDrill sourced = context.drills().find(drill);
+        DrillCommandRunner drillRunner =
                 new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, confirm), metrics);
         if (site != null) {
             lab.refuseWith("--site");
             return new SiteSession(context, site, pods.set())
-                    .inside(script.drill(), cluster -> recorder.record(script.drill(), script.text(), cluster));
+                    .inside(sourced.drill(), cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
         }
         pods.refuseWithoutSite();
-        SiteDrills.requireLab("run", script.drill());
+        SiteDrills.requireLab("run", sourced.drill());
         Preflight.require(context.sites());
         return new LabSession(context, keep)
-                .forDrill(script.drill(), lab, cluster -> recorder.record(script.drill(), script.text(), cluster));
+                .forDrill(
+                        sourced.drill(), lab, cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
     }
 }

@@ -46,7 +46,7 @@ public final class RunbookCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "KIND",
-            description = "Kind of site: k3s, hosts or lab (default: the most usual for the drill).")
+            description = "Kind of site: k3s, hosts or lab (default: depends on the drill).")
     private @Nullable SiteKind kind;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Write DRILL.md into this directory.")
@@ -63,7 +63,7 @@ public final class RunbookCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (site != null && kind != null) {
             throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--site already says which kind of site it is"),
+                    ErrorMessage.of("flags-exclude-each-other", "--site and --for cannot be combined"),
                     "leave out --for");
         }
         if (name != null) {

@@ -21,13 +21,13 @@ import picocli.CommandLine.Parameters;
 /** {@code muster reconcile try}. */
 @Command(
         name = "try",
-        description = "Try the salvaged rows again on a copy of the winner's data.",
+        description = "Test the salvaged rows on a copy of the winner's data.",
         footer = {
             "",
             "For a salvage that was not tried, because there was no room for the copy.",
             "The copy is deleted afterwards, and neither server is changed.",
             "",
-            "Exit: 0 every row arrived, 2 not.",
+            "Exit: 0 every row was applied, 2 some were not.",
             "",
             "  muster reconcile try"
         })
@@ -83,7 +83,6 @@ public final class SalvageTrialCommand implements Callable<Integer> {
 
     private static UserException nothing() {
         return UserException.usage(
-                ErrorMessage.of("no-untried-salvage", "there is no salvage that still has to be tried"),
-                "muster reconcile list");
+                ErrorMessage.of("no-untried-salvage", "there is no untested salvage"), "muster reconcile list");
     }
 }

@@ -130,10 +130,10 @@ public final class SiteCommand implements Callable<Integer> {
                                     "--kubeconfig, --context and --agent cannot be combined with --etcd and --postgres"),
                             "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
                 }
-                HostRegistration.AddedSite registered =
+                HostRegistration.AddedSite added =
                         new HostRegistration(cli.sites()).add(name, hosts.hosts(), configuration);
-                registered.notices().forEach(notice -> cli.terminal().err().println("muster: " + notice));
-                return show(cli, registered.entry(), format);
+                added.notices().forEach(notice -> cli.terminal().err().println("muster: " + notice));
+                return show(cli, added.entry(), format);
             }
             if (kubeconfig == null || context == null) {
                 throw UserException.usage(
@@ -259,7 +259,7 @@ public final class SiteCommand implements Callable<Integer> {
                 names = "--nodes",
                 split = ",",
                 paramLabel = "NODE",
-                description = "Nodes that drills may break (default: all).")
+                description = "Nodes in which drills may inject faults (default: all).")
         private List<String> nodes = new ArrayList<>();
 
         @Option(
@@ -367,12 +367,12 @@ public final class SiteCommand implements Callable<Integer> {
 
     private static int show(CliContext cli, SiteEntry site, OutputFlags format) {
         Terminal terminal = cli.terminal();
-        SiteDetails remembered = new SiteDetails(site, cli.sites().registry().nodes(site.name()));
+        SiteDetails details = new SiteDetails(site, cli.sites().registry().nodes(site.name()));
         terminal.out()
                 .print(
                         format.json()
-                                ? Codec.writeIndented(remembered) + "\n"
-                                : new SiteListScreen(terminal.outStyle()).show(site, remembered.nodes()));
+                                ? Codec.writeIndented(details) + "\n"
+                                : new SiteListScreen(terminal.outStyle()).show(site, details.nodes()));
         terminal.out().flush();
         return Exit.OK;
     }

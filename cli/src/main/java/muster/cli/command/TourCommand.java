@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code muster tour}. */
 @Command(
         name = "tour",
-        description = "Three failures in the lab, and what each teaches.",
+        description = "Show three failures in the lab, and explain each.",
         footer = {
             "",
             "Takes about three minutes: a leader dies, a majority dies, and two PostgreSQL",
@@ -33,13 +33,13 @@ public final class TourCommand implements Callable<Integer> {
 
     /** The drills of the tour, in order, each with what it teaches. */
     private enum Lesson {
-        LEADER("etcd-leader-kill", "The members of etcd elect a new leader themselves. Until then, nobody can write."),
+        LEADER("etcd-leader-kill", "The members of etcd elect a new leader themselves. Until then, all writes fail."),
         MAJORITY(
                 "etcd-quorum-loss",
                 "Without a majority, etcd refuses writes: it gives up availability, so that no write is ever lost."),
         SPLIT_BRAIN(
                 "postgres-split-brain",
-                "PostgreSQL elects nobody. Two primaries both accept writes, and somebody must bring them together.");
+                "PostgreSQL has no elections. Two primaries both accept writes, and an operator must reconcile them.");
 
         private final String drill;
         private final String lesson;

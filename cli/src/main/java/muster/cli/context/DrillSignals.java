@@ -56,11 +56,11 @@ public final class DrillSignals implements AutoCloseable {
     }
 
     private static DrillSignals install(Runner runner, Consumer<String> handler) {
-        DrillSignals interrupts = new DrillSignals(UncaughtErrors.stoppedBy(runner::abort));
+        DrillSignals signals = new DrillSignals(UncaughtErrors.stoppedBy(runner::abort));
         for (String name : List.of("INT", "TERM", "HUP")) {
-            interrupts.registered.add(new PreviousHandler(name, Signals.register(name, () -> handler.accept(name))));
+            signals.registered.add(new PreviousHandler(name, Signals.register(name, () -> handler.accept(name))));
         }
-        return interrupts;
+        return signals;
     }
 
     private static String describe(boolean first, boolean cancels) {

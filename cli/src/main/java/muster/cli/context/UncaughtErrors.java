@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
 
-    private final ErrorReporter failures;
+    private final ErrorReporter errorReporter;
     private final AtomicReference<@Nullable Throwable> first = new AtomicReference<>();
     private volatile Consumer<String> stop;
 
-    private UncaughtErrors(ErrorReporter failures, Consumer<String> stop) {
-        this.failures = failures;
+    private UncaughtErrors(ErrorReporter errorReporter, Consumer<String> stop) {
+        this.errorReporter = errorReporter;
         this.stop = stop;
     }
 
     /** Handles the errors of all threads. The first error interrupts the calling thread. */
-    public static UncaughtErrors watch(ErrorReporter failures) {
+    public static UncaughtErrors watch(ErrorReporter errorReporter) {
         Thread caller = Thread.currentThread();
-        UncaughtErrors errors = new UncaughtErrors(failures, _ -> caller.interrupt());
+        UncaughtErrors errors = new UncaughtErrors(errorReporter, _ -> caller.interrupt());
         Thread.setDefaultUncaughtExceptionHandler(errors);
         return errors;
     }
@@ -60,7 +60,7 @@ public final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
         if (error == null) {
             return code;
         }
-        int defect = failures.defect(error);
+        int defect = errorReporter.defect(error);
         return code == Exit.UNRECOVERED ? code : defect;
     }
 }

@@ -16,7 +16,7 @@ public interface ExamCluster {
      *
      * @throws InterruptedException if this thread is interrupted
      */
-    AttendedRun.Result observe(Drill drill, AttendedRun.Activity attendant) throws InterruptedException;
+    AttendedRun.Result observe(Drill drill, AttendedRun.Activity activity) throws InterruptedException;
 
     /** Returns the tasks, the servers, and how the candidate reaches them. */
     String tasks(ExamScreen screen);

@@ -15,8 +15,8 @@ import muster.sites.exam.ReferenceSolution;
 public record LabExam(CliContext context, Lab lab) implements ExamCluster {
 
     @Override
-    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity attendant) throws InterruptedException {
-        return new AttendedRun(context).run(drill, attendant);
+    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity activity) throws InterruptedException {
+        return new AttendedRun(context).run(drill, activity);
     }
 
     @Override

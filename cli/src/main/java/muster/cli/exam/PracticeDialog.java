@@ -68,7 +68,7 @@ final class PracticeDialog {
         }
         note(ask("  Right. Repair it, and press Enter: "));
         for (List<String> left = cluster.affected(); !left.isEmpty(); left = cluster.affected()) {
-            note(ask("  Not yet: %s. Press Enter to look again: ".formatted(String.join(", ", left))));
+            note(ask("  Not yet: %s. Press Enter to check again: ".formatted(String.join(", ", left))));
         }
         synchronized (this) {
             repaired = now();

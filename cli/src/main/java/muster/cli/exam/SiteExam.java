@@ -73,7 +73,7 @@ public final class SiteExam implements ExamCluster {
      * @return the exit code
      * @throws UserException if the exam is not possible or not allowed there, or if the site is not healthy afterwards
      */
-    public static int inside(CliContext context, String name, Duration length, ExamAction inside)
+    public static int inside(CliContext context, String name, Duration length, ExamAction action)
             throws InterruptedException {
         SiteEntry entry = context.sites().registry().find(name);
         // Refuses plain hosts before anything is contacted.
@@ -88,7 +88,7 @@ public final class SiteExam implements ExamCluster {
                         SiteExam exam = new SiteExam(context, entry, site, site.faults(length));
                         exam.typed.begin();
                         try {
-                            int exit = inside.run(exam);
+                            int exit = action.run(exam);
                             exam.requireRecovered();
                             return exit;
                         } finally {
@@ -99,9 +99,9 @@ public final class SiteExam implements ExamCluster {
     }
 
     @Override
-    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity attendant) throws InterruptedException {
+    public AttendedRun.Result observe(Drill drill, AttendedRun.Activity activity) throws InterruptedException {
         AttendedRun.Result observed = new AttendedRun(context, ArmedFaults.byHand(faults))
-                .run(site.postgres(), site.sites(), drill, attendant);
+                .run(site.postgres(), site.sites(), drill, activity);
         leftBroken = Stream.concat(Stream.of(observed.evidence()), observed.evidence().secondary().stream())
                 .flatMap(evidence -> problemAtEnd(evidence).stream())
                 .findFirst();

@@ -130,45 +130,45 @@ public final class SitePractice {
     private static List<PracticeResult.DebriefLine> roles(AttendedRun.Result observed, Duration happened) {
         Interval injected =
                 observed.evidence().events(Event.FaultInjected.class).getFirst().command();
-        List<PracticeResult.DebriefLine> moments = new ArrayList<>();
+        List<PracticeResult.DebriefLine> debriefLines = new ArrayList<>();
         Findings findings = observed.findings();
         boolean postgres = findings.facts().store().equals(LabSite.POSTGRES);
         List<Findings.Lane> lanes = new ArrayList<>(findings.lanes());
         findings.secondary().forEach(store -> lanes.addAll(store.lanes()));
         for (Findings.Lane lane : lanes) {
             String before = "";
-            for (Findings.RolePeriod stretch : lane.stretches()) {
-                if (!before.isEmpty() && !stretch.state().equals(before)) {
+            for (Findings.RolePeriod period : lane.stretches()) {
+                if (!before.isEmpty() && !period.state().equals(before)) {
                     // Consequences that were seen while the fault was still being injected come after it.
-                    long at = stretch.fromNanos() < injected.fromNanos()
-                            ? stretch.fromNanos()
-                            : Math.max(stretch.fromNanos(), injected.toNanos() + 1);
-                    moments.add(new PracticeResult.DebriefLine(
+                    long at = period.fromNanos() < injected.fromNanos()
+                            ? period.fromNanos()
+                            : Math.max(period.fromNanos(), injected.toNanos() + 1);
+                    debriefLines.add(new PracticeResult.DebriefLine(
                             happened.plusNanos(at - injected.toNanos()),
                             "%s: %s"
                                     .formatted(
                                             lane.member(),
                                             describe(
-                                                    stretch,
+                                                    period,
                                                     findings.lanes().contains(lane) && postgres
                                                             ? "timeline"
                                                             : "term"))));
                 }
-                before = stretch.state();
+                before = period.state();
             }
         }
-        return moments;
+        return debriefLines;
     }
 
-    private static String describe(Findings.RolePeriod stretch, String term) {
-        return switch (stretch.state()) {
-            case "leader" -> "leads, %s %d".formatted(term, stretch.term());
+    private static String describe(Findings.RolePeriod period, String term) {
+        return switch (period.state()) {
+            case "leader" -> "leads, %s %d".formatted(term, period.term());
             case "follower" -> "follows the leader";
             case "no-leader" -> "has no leader";
             case "dead" -> "refuses connections";
             case "silent" -> "does not answer";
             case "garbled" -> "gives an invalid answer";
-            default -> stretch.state();
+            default -> period.state();
         };
     }
 }

@@ -28,7 +28,7 @@ public final class ClusterSelection {
         }
         if (context.sites().k3sLab().isPresent()) {
             throw new UserException(
-                    ErrorMessage.of("lab-is-k3s", "the lab that is up is a K3s cluster, site %s", SiteContext.K3S_LAB),
+                    ErrorMessage.of("lab-is-k3s", "the running lab is a K3s cluster, site %s", SiteContext.K3S_LAB),
                     Suggestion.of("%s --site %s", command, SiteContext.K3S_LAB));
         }
         List<String> sites = context.sites().registry().names();

@@ -13,10 +13,7 @@ import picocli.CommandLine.Parameters;
 /** The flags that select drills from the catalog. */
 public final class DrillFilter {
 
-    @Option(
-            names = "--store",
-            paramLabel = "etcd|postgres|k3s",
-            description = "Store or cluster that the drills break.")
+    @Option(names = "--store", paramLabel = "etcd|postgres|k3s", description = "Store or cluster under test.")
     private @Nullable DrillGroup group;
 
     @Option(names = "--site", paramLabel = "NAME", description = "Site that can run the drills, or lab.")

@@ -66,10 +66,7 @@ public final class LabFlags {
         if (!asked.equals(up)) {
             throw new UserException(
                     ErrorMessage.of(
-                            "lab-has-another-shape",
-                            "the lab that is up has %s, not %s",
-                            up.describe(),
-                            asked.describe()),
+                            "lab-has-another-shape", "the running lab has %s, not %s", up.describe(), asked.describe()),
                     "muster lab down");
         }
     }

@@ -55,18 +55,18 @@ public final class AttendedRehearsal {
             throws InterruptedException {
         servers.requireWorking();
         List<String> primary = servers.leader();
-        ManualStepPrompt person = new ManualStepPrompt(context.terminal());
+        ManualStepPrompt prompt = new ManualStepPrompt(context.terminal());
         List<RehearsedCommand> rehearsed = new ArrayList<>();
         AttendedRun.Result observed = new AttendedRun(context)
                 .runUnannounced(
                         cluster,
                         observation(),
                         (_, _) -> {
-                            person.ask("cause the failure \"%s\" on %s"
+                            prompt.ask("cause the failure \"%s\" on %s"
                                     .formatted(drill.title(), String.join(", ", primary)));
                             rehearsed.addAll(
                                     RehearsedCommand.runAll(PageCommand.reading(page, false), servers.during(primary)));
-                            person.ask("repair it with the page");
+                            prompt.ask("repair it with the page");
                         },
                         _ -> {});
         PageShell healthy = servers.healthy();

@@ -84,12 +84,12 @@ public final class GuidedRehearsal {
         if (!verified) {
             return "A command that verifies the recovery failed.";
         }
-        return mitigated ? "You mitigated the failure, and verified it." : "Muster recovered the lab, not you.";
+        return mitigated ? "You mitigated the failure, and verified it." : "Muster recovered the lab before you did.";
     }
 
     private void mitigate(List<PageStep> page, Map<String, String> roles) throws InterruptedException {
         Instant began = Instant.now();
-        println("\nThe fault is active. The page leads you from here.");
+        println("\nThe fault is active. Follow the runbook from here.");
         for (PageStep step : page) {
             if (!step.command().verifies()) {
                 offer(step, roles);

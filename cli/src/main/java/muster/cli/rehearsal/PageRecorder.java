@@ -46,7 +46,7 @@ public final class PageRecorder {
                 report.findings().sentence(),
                 new RunbookFacts(report)
                         .figures().stream()
-                                .map(fact -> new RunbookRecording.Figure(fact.word(), fact.text()))
+                                .map(fact -> new RunbookRecording.Figure(fact.label(), fact.text()))
                                 .toList(),
                 rehearsal.commands().stream()
                         .map(each -> output(context, kind, each))

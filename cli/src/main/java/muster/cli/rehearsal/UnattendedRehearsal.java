@@ -39,16 +39,16 @@ public final class UnattendedRehearsal {
      * @param confirmation confirms a drill that exceeds the cluster's fault tolerance
      */
     public RehearsedPage run(
-            SourcedDrill script, OpenCluster cluster, PageServers servers, BlastRadiusConfirmation confirmation)
+            SourcedDrill sourced, OpenCluster cluster, PageServers servers, BlastRadiusConfirmation confirmation)
             throws InterruptedException {
-        FirstInjection injection = new FirstInjection(script.drill());
+        FirstInjection injection = new FirstInjection(sourced.drill());
         List<RehearsedCommand> rehearsed = new ArrayList<>();
         DrillCommandRunner.FinishedRun run;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<DrillCommandRunner.FinishedRun> running = threads.submit(() -> {
                 try {
                     return new DrillCommandRunner(context, false, confirmation, new MetricsFlags())
-                            .rehearse(script.drill(), script.text(), cluster, injection);
+                            .rehearse(sourced.drill(), sourced.text(), cluster, injection);
                 } finally {
                     injection.end();
                 }

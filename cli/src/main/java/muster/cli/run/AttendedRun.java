@@ -69,8 +69,8 @@ public final class AttendedRun {
     }
 
     /** Observes the stores of the drill in the lab, and writes the report. Throws what the attendant throws. */
-    public Result run(Drill drill, Activity attendant) throws InterruptedException {
-        return run(drill, attendant, _ -> {});
+    public Result run(Drill drill, Activity activity) throws InterruptedException {
+        return run(drill, activity, _ -> {});
     }
 
     /**
@@ -78,25 +78,24 @@ public final class AttendedRun {
      *
      * @param subscriber receives each event of the run
      */
-    public Result run(Drill drill, Activity attendant, Consumer<JournalEntry> subscriber) throws InterruptedException {
+    public Result run(Drill drill, Activity activity, Consumer<JournalEntry> subscriber) throws InterruptedException {
         List<String> others = drill.secondaryStores();
         try (OpenCluster cluster = others.isEmpty()
                 ? context.sites().drillCluster(drill.store())
                 : context.sites().observedCluster(drill.store(), others.getFirst())) {
             List<Site> sites = new ArrayList<>(List.of(cluster.site()));
             others.forEach(store -> sites.add(context.sites().labSite(store)));
-            return run(cluster, sites, drill, attendant, subscriber);
+            return run(cluster, sites, drill, activity, subscriber);
         }
     }
 
     /**
      * Observes an open site, injects the faults without announcing them, and writes the report. Throws what the attendant throws.
      */
-    public Result runUnannounced(
-            OpenCluster cluster, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
+    public Result runUnannounced(OpenCluster cluster, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         unannounced = true;
-        return run(cluster, List.of(cluster.site()), drill, attendant, subscriber);
+        return run(cluster, List.of(cluster.site()), drill, activity, subscriber);
     }
 
     /**
@@ -104,17 +103,17 @@ public final class AttendedRun {
      *
      * @param sites the site, once for each observed store
      */
-    public Result run(OpenCluster cluster, List<Site> sites, Drill drill, Activity attendant)
+    public Result run(OpenCluster cluster, List<Site> sites, Drill drill, Activity activity)
             throws InterruptedException {
-        return run(cluster, sites, drill, attendant, _ -> {});
+        return run(cluster, sites, drill, activity, _ -> {});
     }
 
     private Result run(
-            OpenCluster cluster, List<Site> sites, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
+            OpenCluster cluster, List<Site> sites, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         try {
             Instant asked = Instant.now();
-            RunFolder folder = observe(cluster, drill, attendant, subscriber);
+            RunFolder folder = observe(cluster, drill, activity, subscriber);
             ServerLogs.collect(sites, asked, folder.serverLogs());
             RuntimeException error = failure.get();
             if (error != null) {
@@ -129,7 +128,7 @@ public final class AttendedRun {
         }
     }
 
-    private RunFolder observe(OpenCluster cluster, Drill drill, Activity attendant, Consumer<JournalEntry> subscriber)
+    private RunFolder observe(OpenCluster cluster, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         Terminal terminal = context.terminal();
         Plan plan = new Planner(cluster.site())
@@ -139,7 +138,7 @@ public final class AttendedRun {
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
             Runner runner =
                     new Runner(cluster.runContext(), context.state(), List.of(subscriber, this::noticeBegin), _ -> {});
-            Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attend(runner, attendant, line));
+            Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attend(runner, activity, line));
             try (var _ = DrillSignals.finishing(runner)) {
                 return runner.run(new RunRequest(
                         drill,
@@ -162,11 +161,11 @@ public final class AttendedRun {
         }
     }
 
-    private void attend(Runner runner, Activity attendant, LiveLine line) {
+    private void attend(Runner runner, Activity activity, LiveLine line) {
         try {
             begun.await();
             start = Instant.now();
-            attendant.attend(start, line);
+            activity.attend(start, line);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;

@@ -60,12 +60,12 @@ public final class DrillCommandRunner {
 
     /** Runs a drill and prints its findings. Returns the findings' exit code. */
     public int record(Drill drill, String text, OpenCluster cluster) throws InterruptedException {
-        FinishedRun rehearsed = rehearse(drill, text, cluster);
-        print(rehearsed.findings(), rehearsed.folder());
+        FinishedRun finished = rehearse(drill, text, cluster);
+        print(finished.findings(), finished.folder());
         if (collector.isPresent()) {
-            TraceFlags.send(collector.get(), rehearsed.folder(), context.terminal());
+            TraceFlags.send(collector.get(), finished.folder(), context.terminal());
         }
-        return rehearsed.findings().exit();
+        return finished.findings().exit();
     }
 
     /** Runs a drill with its progress on standard error. Prints nothing on standard output. */
@@ -99,18 +99,18 @@ public final class DrillCommandRunner {
         Terminal terminal = context.terminal();
         try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
             DrillProgress progress = new DrillProgress(line, terminal.errStyle());
-            try (DrillMonitoring watching = DrillMonitoring.begin(
+            try (DrillMonitoring drillMonitoring = DrillMonitoring.begin(
                     context, monitoring, cluster.site(), request, warning -> line.println("  " + warning))) {
-                Runner runner = watching == null
+                Runner runner = drillMonitoring == null
                         ? new Runner(
                                 cluster.runContext(), context.state(), List.of(progress, subscriber), progress::follow)
                         : new Runner(
                                 cluster.runContext(),
                                 context.state(),
-                                List.of(progress, subscriber, watching.subscriber()),
+                                List.of(progress, subscriber, drillMonitoring.subscriber()),
                                 liveStats -> {
                                     progress.follow(liveStats);
-                                    watching.follow(liveStats);
+                                    drillMonitoring.follow(liveStats);
                                 });
                 try (var _ = DrillSignals.cancelling(runner, line, progress::recoversWithin)) {
                     return runner.run(request);

@@ -48,15 +48,13 @@ public final class AlertsScreen {
             case AlertFinding.FiresWithoutFault _ -> "FIRES before the fault";
             case AlertFinding.Silent silent when silent.without().isEmpty() -> "silent";
             case AlertFinding.Silent silent ->
-                "silent; the run has no data of %s".formatted(String.join(", ", silent.without()));
+                "silent; the run has no data for %s".formatted(String.join(", ", silent.without()));
             case AlertFinding.NotEvaluated none -> "not evaluated: " + none.why();
         };
     }
 
     private static String of(int phases) {
-        return phases == AlertReplay.PHASES
-                ? ""
-                : ", in %d of %d moments of scraping".formatted(phases, AlertReplay.PHASES);
+        return phases == AlertReplay.PHASES ? "" : ", at %d of %d scrape offsets".formatted(phases, AlertReplay.PHASES);
     }
 
     private static String between(Duration least, Duration most) {

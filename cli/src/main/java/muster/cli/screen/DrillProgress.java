@@ -22,7 +22,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     private final LiveLine line;
     private final Style style;
 
-    private record RunningStep(String word, long atNanos) {}
+    private record RunningStep(String name, long atNanos) {}
 
     /** The steps that have started but not ended, the innermost last. */
     private final Map<String, RunningStep> began = new LinkedHashMap<>();
@@ -119,21 +119,21 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     }
 
     private void end(Event.StepEnded step, long atNanos) {
-        RunningStep begun = began.remove(step.step());
+        RunningStep open = began.remove(step.step());
         // The faults of an inject step, and the result of an await step, have their own lines.
-        if (begun == null || begun.word().equals("inject") || begun.word().equals("await")) {
+        if (open == null || open.name().equals("inject") || open.name().equals("await")) {
             return;
         }
         if (step.doubt() == null) {
-            done(begun.word(), atNanos - begun.atNanos(), step.text());
+            done(open.name(), atNanos - open.atNanos(), step.text());
         } else {
-            printProblem(begun.word(), "%s: %s".formatted(step.doubt(), step.text()));
+            printProblem(open.name(), "%s: %s".formatted(step.doubt(), step.text()));
         }
     }
 
     private void reached(Event.RedundancyReached reached) {
         long since = began.values().stream()
-                .filter(begun -> begun.word().equals("await"))
+                .filter(open -> open.name().equals("await"))
                 .mapToLong(RunningStep::atNanos)
                 .max()
                 .orElse(reached.reached().fromNanos());
@@ -179,7 +179,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
         }
         return () -> "  … %-11s %5.1f s  %s  %s"
                 .formatted(
-                        step.word(), (running.nowNanos() - step.atNanos()) / 1e9, roles(running), lastWrite(running));
+                        step.name(), (running.nowNanos() - step.atNanos()) / 1e9, roles(running), lastWrite(running));
     }
 
     private String roles(LiveStats running) {

@@ -27,8 +27,8 @@ public final class FindingsScreen {
         if (!findings.secondary().isEmpty()) {
             screen.append(new SecondaryWorkloadScreen(style).show(findings)).append('\n');
         }
-        Findings.WriteCounts accounts = findings.accounts();
-        add(screen, "writes", accountsLine(accounts));
+        Findings.WriteCounts writeCounts = findings.accounts();
+        add(screen, "writes", accountsLine(writeCounts));
         add(
                 screen,
                 "prediction",
@@ -53,13 +53,13 @@ public final class FindingsScreen {
         if (findings.instrument().worstStallNanos() >= 0) {
             add(
                     screen,
-                    "own pauses",
-                    "at worst %.1f ms; intervals are widened by those at their ends"
+                    "Muster's pauses",
+                    "at worst %.1f ms; pauses widen the intervals that they touch"
                             .formatted(findings.instrument().worstStallNanos() / 1e6));
         }
         findings.doubts().forEach(each -> add(screen, "doubt", each));
         screen.append('\n');
-        findings.verdicts().forEach(judged -> verdict(screen, judged));
+        findings.verdicts().forEach(checked -> verdict(screen, checked));
         screen.append('\n');
         Paragraph.wrap(findings.sentence(), Paragraph.COLUMNS)
                 .forEach(line -> screen.append(style.strong(line)).append('\n'));
@@ -68,22 +68,22 @@ public final class FindingsScreen {
         return screen.toString();
     }
 
-    private void verdict(StringBuilder screen, Findings.CheckResult judged) {
-        String label = "  " + judged.check();
+    private void verdict(StringBuilder screen, Findings.CheckResult checked) {
+        String label = "  " + checked.check();
         String gap = " ".repeat(Math.max(1, 23 - label.length()));
-        String word = judged.verdict().equals("broken") ? "BROKEN" : judged.verdict();
-        String text = judged.measured() + (limited(judged) ? "; allowed: " + judged.allows() : "");
+        String word = checked.verdict().equals("broken") ? "BROKEN" : checked.verdict();
+        String text = checked.measured() + (limited(checked) ? "; allowed: " + checked.allows() : "");
         String line = Paragraph.labelled(label + gap + word, 34, text);
-        screen.append(line.replaceFirst(word, style.verdict(judged.verdict()))).append('\n');
-        if (!judged.verdict().equals("holds")) {
-            add(screen, "", judged.why());
-            judged.witness().stream().limit(4).forEach(witness -> add(screen, "", witness));
+        screen.append(line.replaceFirst(word, style.verdict(checked.verdict()))).append('\n');
+        if (!checked.verdict().equals("holds")) {
+            add(screen, "", checked.why());
+            checked.witness().stream().limit(4).forEach(witness -> add(screen, "", witness));
         }
     }
 
     /** True if the allowed value must be shown: if it is a limit, or if the check does not hold. */
-    private static boolean limited(Findings.CheckResult judged) {
-        return judged.allows().startsWith("at most") || !judged.verdict().equals("holds");
+    private static boolean limited(Findings.CheckResult checked) {
+        return checked.allows().startsWith("at most") || !checked.verdict().equals("holds");
     }
 
     private static void phases(StringBuilder screen, Findings findings) {
@@ -97,28 +97,28 @@ public final class FindingsScreen {
         }
     }
 
-    private static String accountsLine(Findings.WriteCounts accounts) {
+    private static String accountsLine(Findings.WriteCounts writeCounts) {
         String acknowledgement = "%d attempted: %d acknowledged%s, %d refused, %d unknown"
                 .formatted(
-                        accounts.attempted(),
-                        accounts.acknowledged() + accounts.acknowledgedLate(),
-                        accounts.acknowledgedLocally() == 0
+                        writeCounts.attempted(),
+                        writeCounts.acknowledged() + writeCounts.acknowledgedLate(),
+                        writeCounts.acknowledgedLocally() == 0
                                 ? ""
-                                : ", %d acknowledged locally".formatted(accounts.acknowledgedLocally()),
-                        accounts.refused(),
-                        accounts.unknown());
-        if (!accounts.readBack()) {
+                                : ", %d acknowledged locally".formatted(writeCounts.acknowledgedLocally()),
+                        writeCounts.refused(),
+                        writeCounts.unknown());
+        if (!writeCounts.readBack()) {
             return acknowledgement + "; not read back";
         }
         return "%s (%d of them applied); %d found, %d lost%s, %d resurrected, %d duplicated"
                 .formatted(
                         acknowledgement,
-                        accounts.unknownApplied(),
-                        accounts.found(),
-                        accounts.lost(),
-                        accounts.diverged() == 0 ? "" : ", %d diverged".formatted(accounts.diverged()),
-                        accounts.resurrected(),
-                        accounts.duplicated());
+                        writeCounts.unknownApplied(),
+                        writeCounts.found(),
+                        writeCounts.lost(),
+                        writeCounts.diverged() == 0 ? "" : ", %d diverged".formatted(writeCounts.diverged()),
+                        writeCounts.resurrected(),
+                        writeCounts.duplicated());
     }
 
     private void unrecovered(StringBuilder screen, List<String> left) {

@@ -42,7 +42,7 @@ public final class PlanScreen {
         }
         for (Plan.PlannedAction action : plan.actions()) {
             screen.append('\n');
-            add(screen, action.action(), "%s, on %s. Nothing undoes it.".formatted(action.member(), action.node()));
+            add(screen, action.action(), "%s, on %s. It is not reverted.".formatted(action.member(), action.node()));
             indent(screen, "act", action.script());
         }
         return screen.toString();

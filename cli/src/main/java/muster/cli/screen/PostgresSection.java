@@ -21,7 +21,7 @@ final class PostgresSection {
     static StatusSection of(StatusDocument.Postgres cluster) {
         PostgresStatus servers = cluster.servers();
         StatusSection section = servers == null
-                ? new StatusSection(cluster.name() + " · PostgreSQL", "its servers were not asked", 2)
+                ? new StatusSection(cluster.name() + " · PostgreSQL", "its servers were not queried", 2)
                 : new StatusSection(
                         name(servers), servers.summary(), cluster.findings().isEmpty() ? servers.exit() : 1);
         cluster.findings().forEach(section::problem);

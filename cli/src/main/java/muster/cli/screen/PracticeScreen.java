@@ -69,7 +69,8 @@ public final class PracticeScreen {
      */
     public String debriefing(PracticeResult result, List<DebriefLine> others, String again) {
         StringBuilder screen = new StringBuilder("\n")
-                .append(style.strong(result.repaired() == null ? "Muster repaired it, not you." : "You repaired it."))
+                .append(style.strong(
+                        result.repaired() == null ? "Muster repaired it before you did." : "You repaired it."))
                 .append("\n\n");
         Stream.concat(result.moments().stream(), others.stream())
                 .sorted(Comparator.comparing(DebriefLine::at))

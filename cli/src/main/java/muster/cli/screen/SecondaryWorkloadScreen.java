@@ -19,9 +19,10 @@ final class SecondaryWorkloadScreen {
     String show(Findings findings) {
         StringBuilder screen = new StringBuilder();
         screen.append("  ").append(style.strong("One timeline")).append(", seconds from the injection\n");
-        for (Findings.TimelineEntry moment : findings.timeline()) {
-            String when = "%9.2f".formatted(moment.at().toNanos() / 1e9);
-            screen.append(Paragraph.labelled(when, MOMENT, "%s: %s".formatted(moment.of(), moment.text())))
+        for (Findings.TimelineEntry timelineEntry : findings.timeline()) {
+            String when = "%9.2f".formatted(timelineEntry.at().toNanos() / 1e9);
+            screen.append(Paragraph.labelled(
+                            when, MOMENT, "%s: %s".formatted(timelineEntry.of(), timelineEntry.text())))
                     .append('\n');
         }
         screen.append('\n');
@@ -36,7 +37,7 @@ final class SecondaryWorkloadScreen {
     private static String describe(Findings.SecondaryFindings secondary, long zeroNanos) {
         Findings.Gap gap = secondary.writes();
         Interval window = gap.window();
-        Findings.WriteCounts accounts = secondary.accounts();
+        Findings.WriteCounts writeCounts = secondary.accounts();
         Findings.Comparison prediction = secondary.prediction();
         return "%s; %s; %s; lost: %s"
                 .formatted(
@@ -50,10 +51,11 @@ final class SecondaryWorkloadScreen {
                                                 (window.fromNanos() - zeroNanos) / 1e9),
                         prediction == null ? "no prediction" : prediction.fits(),
                         "hit: " + secondary.shares(),
-                        accounts.readBack()
+                        writeCounts.readBack()
                                 ? "%d of %d"
                                         .formatted(
-                                                accounts.lost(), accounts.acknowledged() + accounts.acknowledgedLate())
+                                                writeCounts.lost(),
+                                                writeCounts.acknowledged() + writeCounts.acknowledgedLate())
                                 : "not read back");
     }
 }

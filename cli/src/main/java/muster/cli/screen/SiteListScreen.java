@@ -23,7 +23,7 @@ public final class SiteListScreen {
         if (sites.isEmpty()) {
             return "No site is registered yet: muster site add NAME --kubeconfig FILE --context NAME\n";
         }
-        TextTable table = new TextTable(false, false, false, false).row("site", "what", "access", "may be broken");
+        TextTable table = new TextTable(false, false, false, false).row("site", "what", "access", "faults allowed");
         for (SiteEntry site : sites) {
             table.row(
                     site.name(),
@@ -74,7 +74,7 @@ public final class SiteListScreen {
     }
 
     private static List<String> hosts(PlainHosts hosts) {
-        TextTable table = new TextTable(false, false, false).row("host", "unit", "clients reach it at");
+        TextTable table = new TextTable(false, false, false).row("host", "unit", "client address");
         hosts.etcd().forEach(each -> table.row(each.node(), hosts.etcdUnit(), route(each)));
         hosts.postgres().forEach(each -> table.row(each.node(), hosts.postgresUnit(), each.url()));
         return table.lines();

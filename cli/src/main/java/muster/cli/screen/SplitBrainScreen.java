@@ -61,7 +61,7 @@ public final class SplitBrainScreen {
                 .forEach(side -> line(
                         screen,
                         side.server(),
-                        "which side changed a row is unknown where this log would tell it: " + side.unreadable()));
+                        "without this WAL, it is unknown which side changed some rows: " + side.unreadable()));
         screen.append('\n');
         rows(screen, findings, here, there);
         unsalvageable(screen, findings.unsalvageable());
@@ -89,7 +89,7 @@ public final class SplitBrainScreen {
             line(
                     screen,
                     "LOSS",
-                    "a rewind of %s takes %d committed %s of this list away, which no salvage has; muster reconcile asks before it does"
+                    "a rewind of %s discards %d committed %s from this list that cannot be salvaged; muster reconcile asks first"
                             .formatted(server, lost, lost == 1 ? "change" : "changes"));
         }
     }
@@ -112,29 +112,29 @@ public final class SplitBrainScreen {
                 screen,
                 "way",
                 fails
-                        ? "pg_rewind would be refused; pg_basebackup rebuilds the loser's data"
-                        : "pg_rewind, after its own dry run; pg_basebackup if that refuses");
+                        ? "pg_rewind cannot run; pg_basebackup rebuilds the loser's data"
+                        : "pg_rewind, after its own dry run; pg_basebackup if that fails");
         return screen.toString();
     }
 
     /** Returns how to read the full copy of the loser's data. */
     public String kept(String command) {
         StringBuilder screen = new StringBuilder();
-        line(screen, "kept", "all data of the losing side as they were; to read them: " + command);
+        line(screen, "kept", "a full copy of the losing side's data; to read it: " + command);
         return screen.toString();
     }
 
     /** Returns how to repeat the trial of a salvage that was not tried, or not with success. */
     public String untried(String command) {
         StringBuilder screen = new StringBuilder();
-        line(screen, "untried", "no trial has shown that these rows arrive; to try again: " + command);
+        line(screen, "untried", "these rows were not tested on a copy; to test them: " + command);
         return screen.toString();
     }
 
     /** Warns that a server's machine has no room for a full copy of the data. */
-    public String noRoom(String server, LosingNode.CopySpace room) {
+    public String noRoom(String server, LosingNode.CopySpace space) {
         StringBuilder screen = new StringBuilder();
-        line(screen, "ROOM", "%s: no full copy of its data can be kept: %s".formatted(server, room.describe()));
+        line(screen, "ROOM", "%s: no full copy of its data can be kept: %s".formatted(server, space.describe()));
         return screen.toString();
     }
 
@@ -182,7 +182,7 @@ public final class SplitBrainScreen {
                 line(
                         screen,
                         "LOST",
-                        "%d committed %s of %s in no salvage; the copy of all its data still has %s: %s"
+                        "%d committed %s of %s not salvaged; the full copy of its data still has %s: %s"
                                 .formatted(
                                         salvage.lost().size(),
                                         salvage.lost().size() == 1 ? "change" : "changes",
@@ -197,13 +197,13 @@ public final class SplitBrainScreen {
                 line(
                         screen,
                         "next",
-                        "review it with the owner of the data; in the folder of each database, salvage.sql brings to %s what %s did not touch (psql -f salvage.sql DATABASE)%s"
+                        "review it with the owner of the data; in the folder of each database, salvage.sql applies to %s the rows that %s did not change (psql -f salvage.sql DATABASE)%s"
                                 .formatted(
                                         salvage.winner(),
                                         salvage.winner(),
                                         salvage.conflicts() == 0
                                                 ? ""
-                                                : ", and conflicts.sql overrules it, one statement a row"));
+                                                : ", and conflicts.sql overwrites the others, one statement per row"));
             }
         }
         return screen.toString();

@@ -27,8 +27,8 @@ public final class TimelineScreen {
                 .forEach(line -> screen.append(style.strong(line)).append('\n'));
         screen.append("""
 
-                Seconds since the fault, by one clock; two figures are an interval.
-                ~ concurrent: nothing tells whether it came before or after the event above.
+                Seconds since the fault, on one clock; two figures are an interval.
+                ~ concurrent: it may have come before or after the event above.
                 Times from a server's log: "clock" is how far that clock was ahead of ours.
 
                 """);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.Keyword;
 import muster.engine.drill.Action;
 
 /** Defines the actions that a drill can contain. */
@@ -14,26 +14,26 @@ final class ActionSyntax {
     static final Choice<Action> SHAPE = new Choice<>(
             "action",
             List.of(
-                    new ChoiceWord.WithoutValue<>("promote", "A standby becomes primary.", new Action.Promote()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>("promote", "A standby becomes primary.", new Action.Promote()),
+                    new Keyword.WithoutValue<>(
                             "rejoin", "A former primary becomes a standby of the present one.", new Action.Rejoin()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "rebuild", "A standby's data is copied again from its primary.", new Action.Rebuild()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "replace",
                             "Removes a member that lost its data, adds it as a learner, and promotes it.",
                             new Action.Replace()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "cancel-waiting",
                             "Cancels the wait of commits for a synchronous standby. Their clients get a success with a warning.",
                             new Action.CancelWaiting()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "snapshot", "A snapshot of etcd is saved. K3s only.", new Action.Snapshot()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "recover",
                             "etcd is rebuilt from a surviving member after a permanent quorum loss. K3s only.",
                             new Action.Recover()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "restore",
                             "etcd is rebuilt from the snapshot that the drill saved on the member. K3s only.",
                             new Action.Restore())),

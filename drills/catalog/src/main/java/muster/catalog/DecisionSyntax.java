@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
 import muster.catalog.shape.IntegerShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.ProseShape;
@@ -49,8 +49,8 @@ final class DecisionSyntax {
             new Choice<>(
                     "profile",
                     List.of(
-                            new ChoiceWord.WithoutValue<>("stock", "Heartbeat 100 ms, election 1000 ms.", "stock"),
-                            new ChoiceWord.WithoutValue<>("k3s", "Heartbeat 500 ms, election 5000 ms.", "k3s"))),
+                            new Keyword.WithoutValue<>("stock", "Heartbeat 100 ms, election 1000 ms.", "stock"),
+                            new Keyword.WithoutValue<>("k3s", "Heartbeat 500 ms, election 5000 ms.", "k3s"))),
             Optional.of(""));
 
     private static final Fields<DecisionOption> OPTION = new Fields<>(
@@ -76,7 +76,7 @@ final class DecisionSyntax {
     /** The name of a shared decision, or one of the drill's own. */
     static final ValueShape<DrillDecision> SHAPE = new TextOrStructureShape<>(
             new Choice<>(
-                    "shared decision", new SharedParts("shared-decisions.yaml").words("decisions", "decision", OWN)),
+                    "shared decision", new SharedParts("shared-decisions.yaml").keywords("decisions", "decision", OWN)),
             OWN);
 
     private DecisionSyntax() {}

@@ -9,7 +9,7 @@ import muster.catalog.yaml.YamlNode;
  */
 final class DeprecatedNames {
 
-    private static final Map<String, String> WORDS =
+    private static final Map<String, String> KEYS =
             Map.of("beside", "also-observe", "act", "action", "symptom", "pager");
     private static final Map<String, String> CHECKS = Map.of("back-to-snapshot", "restored-to-snapshot");
 
@@ -19,14 +19,15 @@ final class DeprecatedNames {
     static YamlNode replace(YamlNode node) {
         return switch (node) {
             case YamlNode.Scalar scalar ->
-                new YamlNode.Scalar(scalar.place(), CHECKS.getOrDefault(scalar.text(), scalar.text()), scalar.kind());
-            case YamlNode.Rows rows ->
-                new YamlNode.Rows(
-                        rows.place(),
-                        rows.rows().stream().map(DeprecatedNames::replace).toList());
+                new YamlNode.Scalar(
+                        scalar.position(), CHECKS.getOrDefault(scalar.text(), scalar.text()), scalar.kind());
+            case YamlNode.Sequence sequence ->
+                new YamlNode.Sequence(
+                        sequence.position(),
+                        sequence.items().stream().map(DeprecatedNames::replace).toList());
             case YamlNode.Mapping mapping ->
                 new YamlNode.Mapping(
-                        mapping.place(),
+                        mapping.position(),
                         mapping.entries().stream().map(DeprecatedNames::replace).toList());
             case YamlNode.Refused refused -> refused;
         };
@@ -34,6 +35,6 @@ final class DeprecatedNames {
 
     private static YamlNode.Entry replace(YamlNode.Entry entry) {
         return new YamlNode.Entry(
-                entry.place(), WORDS.getOrDefault(entry.word(), entry.word()), replace(entry.value()));
+                entry.position(), KEYS.getOrDefault(entry.key(), entry.key()), replace(entry.value()));
     }
 }

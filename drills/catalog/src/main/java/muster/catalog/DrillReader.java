@@ -124,7 +124,7 @@ public final class DrillReader {
     private static UserException refusal(Path path, List<YamlProblem> problems) {
         String lines = problems.stream()
                 .limit(SHOWN_LIMIT)
-                .map(problem -> "%s:%s: %s".formatted(path, problem.place(), problem.text()))
+                .map(problem -> "%s:%s: %s".formatted(path, problem.position(), problem.text()))
                 .collect(Collectors.joining("\n"));
         int more = problems.size() - SHOWN_LIMIT;
         return UserException.usage(

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
 import muster.catalog.shape.IntegerShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.NamedShape;
 import muster.catalog.shape.ProseShape;
@@ -88,7 +88,7 @@ public final class DrillSchema {
             case ProseShape text -> text(text);
             case FormattedShape<?> written -> pattern(written.pattern());
             case IntegerShape integer -> integer(integer);
-            case ListShape<?> rows -> rows(rows);
+            case ListShape<?> list -> list(list);
             case Fields<?> fields -> fields(fields.fields());
             case Choice<?> choice -> choice(choice);
             case ConvertedShape<?, ?> converted -> body(converted.shape());
@@ -126,11 +126,11 @@ public final class DrillSchema {
         json.writeNumberField("maximum", integer.most());
     }
 
-    private void rows(ListShape<?> rows) throws IOException {
+    private void list(ListShape<?> list) throws IOException {
         json.writeStringField("type", "array");
         json.writeNumberField("minItems", 1);
         json.writeObjectFieldStart("items");
-        body(rows.row());
+        body(list.item());
         json.writeEndObject();
     }
 
@@ -140,19 +140,19 @@ public final class DrillSchema {
         json.writeArrayFieldStart("required");
         for (Field<?> field : fields) {
             if (field.required()) {
-                json.writeString(field.word());
+                json.writeString(field.name());
             }
         }
         json.writeEndArray();
         json.writeObjectFieldStart("properties");
         for (Field<?> field : fields) {
-            property(field.word(), field.doc(), field.shape());
+            property(field.name(), field.doc(), field.shape());
         }
         json.writeEndObject();
     }
 
-    private void property(String word, String doc, ValueShape<?> shape) throws IOException {
-        json.writeObjectFieldStart(word);
+    private void property(String name, String doc, ValueShape<?> shape) throws IOException {
+        json.writeObjectFieldStart(name);
         json.writeStringField("description", doc);
         body(shape);
         json.writeEndObject();
@@ -160,9 +160,9 @@ public final class DrillSchema {
 
     private void choice(Choice<?> choice) throws IOException {
         json.writeArrayFieldStart("anyOf");
-        for (ChoiceWord<?> word : choice.words()) {
+        for (Keyword<?> keyword : choice.keywords()) {
             json.writeStartObject();
-            id(word);
+            keyword(keyword);
             json.writeEndObject();
         }
         if (choice.otherwise().isPresent()) {
@@ -175,12 +175,12 @@ public final class DrillSchema {
         json.writeEndArray();
     }
 
-    private void id(ChoiceWord<?> word) throws IOException {
-        json.writeStringField("description", word.doc());
-        switch (word) {
-            case ChoiceWord.WithoutValue<?> bare -> json.writeStringField("const", bare.word());
-            case ChoiceWord.WithValue<?, ?> valued ->
-                fields(List.of(new Field<>(valued.word(), valued.doc(), valued.shape())));
+    private void keyword(Keyword<?> keyword) throws IOException {
+        json.writeStringField("description", keyword.doc());
+        switch (keyword) {
+            case Keyword.WithoutValue<?> plain -> json.writeStringField("const", plain.name());
+            case Keyword.WithValue<?, ?> withValue ->
+                fields(List.of(new Field<>(withValue.name(), withValue.doc(), withValue.shape())));
         }
     }
 }

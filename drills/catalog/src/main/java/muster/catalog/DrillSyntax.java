@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.ProseShape;
@@ -56,22 +56,22 @@ final class DrillSyntax {
             new Choice<>(
                     "store",
                     List.of(
-                            new ChoiceWord.WithoutValue<>("etcd", "An etcd cluster.", "etcd"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>("etcd", "An etcd cluster.", "etcd"),
+                            new Keyword.WithoutValue<>(
                                     "postgres", "A PostgreSQL primary and its standbys.", "postgres"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "kubernetes",
                                     "The API servers of a K3s cluster; clients read and write ConfigMaps.",
                                     "kubernetes"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "k3s-pods",
                                     "As kubernetes; a local read asks a pod on the server's node instead.",
                                     "k3s-pods"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "k3s-scheduler",
                                     "The API servers of a K3s cluster; a write schedules a pod. The leader is the holder of the scheduler's lease.",
                                     "k3s-scheduler"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "k3s-controllers",
                                     "The API servers of a K3s cluster; a write creates an empty ReplicaSet and waits for its controller. The leader is the holder of the controller manager's lease.",
                                     "k3s-controllers"))));
@@ -84,10 +84,10 @@ final class DrillSyntax {
                     new Choice<>(
                             "store",
                             List.of(
-                                    new ChoiceWord.WithoutValue<>("etcd", "The etcd of the K3s servers.", "etcd"),
-                                    new ChoiceWord.WithoutValue<>(
+                                    new Keyword.WithoutValue<>("etcd", "The etcd of the K3s servers.", "etcd"),
+                                    new Keyword.WithoutValue<>(
                                             "kubernetes", "The API of each K3s server.", "kubernetes"),
-                                    new ChoiceWord.WithoutValue<>(
+                                    new Keyword.WithoutValue<>(
                                             "k3s-pods",
                                             "The API of each K3s server, and a web server in a pod on its node.",
                                             "k3s-pods")))),
@@ -97,7 +97,7 @@ final class DrillSyntax {
             new Field<>("workload", "Open-loop load during the drill.", WorkloadSyntax.SHAPE);
 
     private static final Field<List<LocatedValue<Step>>> TIMELINE =
-            new Field<>("timeline", "The steps, one after the other.", new ListShape<>("step", StepSyntax.STEP));
+            new Field<>("timeline", "The steps, in order.", new ListShape<>("step", StepSyntax.STEP));
 
     private static final Field<List<LocatedValue<Check>>> EXPECT =
             new Field<>("expect", "Checks that the run must pass.", new ListShape<>("check", ExpectSyntax.SHAPE));
@@ -130,13 +130,13 @@ final class DrillSyntax {
                 name,
                 values.get(TITLE),
                 values.get(BELIEVES),
-                bare(values.get(TEACHES)),
+                plain(values.get(TEACHES)),
                 values.get(STORE),
                 values.get(WORKLOAD),
-                bare(values.get(TIMELINE)),
-                bare(values.get(EXPECT)),
+                plain(values.get(TIMELINE)),
+                plain(values.get(EXPECT)),
                 values.get(RUNBOOK),
-                bare(values.get(ALSO_OBSERVE)),
+                plain(values.get(ALSO_OBSERVE)),
                 values.get(DECISION)
                         .orElseGet(() -> DrillDecision.acceptance(values.get(TITLE)))
                         .measuredBy(name)));
@@ -146,7 +146,7 @@ final class DrillSyntax {
         List<LocatedValue<String>> secondary = values.get(ALSO_OBSERVE);
         if (!secondary.isEmpty() && !values.get(STORE).equals("postgres")) {
             values.refuse(
-                    values.place(ALSO_OBSERVE),
+                    values.position(ALSO_OBSERVE),
                     "other stores can be observed only beside PostgreSQL in pods: use store postgres");
             return false;
         }
@@ -154,22 +154,22 @@ final class DrillSyntax {
         boolean fits = true;
         for (LocatedValue<String> each : secondary) {
             if (!seen.add(each.value())) {
-                values.refuse(each.place(), "%s is watched already".formatted(each.value()));
+                values.refuse(each.position(), "%s is watched already".formatted(each.value()));
                 fits = false;
             }
         }
         if (seen.contains("kubernetes") && seen.contains("k3s-pods")) {
-            values.refuse(values.place(ALSO_OBSERVE), "k3s-pods asks the API too: remove kubernetes");
+            values.refuse(values.position(ALSO_OBSERVE), "k3s-pods asks the API too: remove kubernetes");
             return false;
         }
         return fits;
     }
 
     private static boolean timelineFits(FieldValues values) {
-        List<Step> steps = bare(values.get(TIMELINE));
+        List<Step> steps = plain(values.get(TIMELINE));
         if (steps.stream().noneMatch(Step.Inject.class::isInstance)) {
             values.refuse(
-                    values.place(TIMELINE),
+                    values.position(TIMELINE),
                     "the timeline injects no fault: add a step such as "
                             + "\"- inject: {fault: kill, target: leader, for: 15s}\"");
             return false;
@@ -177,7 +177,7 @@ final class DrillSyntax {
         Duration longest = StepSyntax.longest(steps);
         if (longest.compareTo(QuantityFormat.DRILL_LIMIT) > 0) {
             values.refuse(
-                    values.place(TIMELINE),
+                    values.position(TIMELINE),
                     "the timeline takes up to %s, longer than the %s that a drill may take"
                             .formatted(
                                     QuantityFormat.describe(longest),
@@ -190,7 +190,7 @@ final class DrillSyntax {
     private static boolean workloadFits(FieldValues values) {
         if (!values.get(STORE).equals("postgres") && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
             values.refuse(
-                    values.place(WORKLOAD),
+                    values.position(WORKLOAD),
                     "%s does not support the bank workload: use kind register or insert, or store postgres"
                             .formatted(values.get(STORE)));
             return false;
@@ -198,7 +198,7 @@ final class DrillSyntax {
         boolean leased = Terminology.of(values.get(STORE)).leased();
         if (leased && values.get(WORKLOAD).kind() != Workload.Kind.INSERT) {
             values.refuse(
-                    values.place(WORKLOAD), "what a lease's holder does for an object is done once: use kind insert");
+                    values.position(WORKLOAD), "the lease holder processes each object only once: use kind insert");
             return false;
         }
         return true;
@@ -209,29 +209,29 @@ final class DrillSyntax {
         boolean fits = true;
         for (LocatedValue<Check> expected : values.get(EXPECT)) {
             Check check = expected.value();
-            YamlPosition first = seen.putIfAbsent(check.id(), expected.place());
+            YamlPosition first = seen.putIfAbsent(check.id(), expected.position());
             if (first != null) {
                 values.refuse(
-                        expected.place(), "%s is expected twice; the first is at %s".formatted(check.id(), first));
+                        expected.position(), "%s is expected twice; the first is at %s".formatted(check.id(), first));
                 fits = false;
             }
             if (values.get(STORE).equals("k3s-pods") && ExpectSyntax.readsValuesLocally(check)) {
                 values.refuse(
-                        expected.place(),
-                        "%s judges what local reads return, and pods keep no registers: use store kubernetes"
+                        expected.position(),
+                        "%s checks the values of local reads, but pods store no registers: use store kubernetes"
                                 .formatted(check.id()));
                 fits = false;
             }
             Optional<String> reason = ExpectSyntax.undecidable(check, values.get(WORKLOAD));
             if (reason.isPresent()) {
-                values.refuse(expected.place(), reason.get());
+                values.refuse(expected.position(), reason.get());
                 fits = false;
             }
         }
         return fits;
     }
 
-    private static <T> List<T> bare(List<LocatedValue<T>> placed) {
+    private static <T> List<T> plain(List<LocatedValue<T>> placed) {
         return placed.stream().map(LocatedValue::value).toList();
     }
 }

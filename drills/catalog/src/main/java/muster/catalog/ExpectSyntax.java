@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.IntegerShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.engine.check.BankInvariant;
@@ -40,14 +40,14 @@ import muster.engine.drill.Workload;
 /** Defines the checks of the field {@code expect}. */
 final class ExpectSyntax {
 
-    private static final String ACCOUNTS = "it judges registers, and this workload has accounts";
+    private static final String ACCOUNTS = "it checks registers, and this workload has accounts";
 
     private static final Field<DurationLimit> GAP_AT_MOST = new Field<>(
             "at-most",
             "Limit: a duration, or the plan's prediction.",
             new Choice<DurationLimit>(
                     "limit",
-                    List.of(new ChoiceWord.WithoutValue<>(
+                    List.of(new Keyword.WithoutValue<>(
                             "predicted",
                             "The prediction from the cluster's timers, including one split vote.",
                             new DurationLimit.Predicted())),
@@ -84,78 +84,78 @@ final class ExpectSyntax {
     static final Choice<Check> SHAPE = new Choice<>(
             "check",
             List.of(
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             new WriteGap(new DurationLimit.Predicted()).id(),
                             "How long no write was acknowledged.",
                             new Fields<Check>(
                                     List.of(GAP_AT_MOST), values -> Optional.of(new WriteGap(values.get(GAP_AT_MOST)))),
                             check -> check),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             new LostWrites(0).id(),
                             "How many acknowledged writes may be missing from the store after recovery.",
                             new IntegerShape(0, 1_000_000),
                             allowed -> new LostWrites(allowed)),
-                    bare(
+                    plain(
                             new LossesSalvaged(),
                             "Each acknowledged write that is missing after recovery was salvaged from the losing"
                                     + " side."),
-                    bare(
+                    plain(
                             new RestoredToSnapshot(),
                             "A restore discards exactly the writes that were acknowledged after the snapshot."),
-                    bare(new Linearizable(), "Each register behaved as if there were one copy of it."),
-                    new ChoiceWord.WithValue<>(
+                    plain(new Linearizable(), "The history of each register is linearizable."),
+                    new Keyword.WithValue<>(
                             new Elections(0).id(),
                             "How often a new leader was elected.",
                             new Fields<Check>(
                                     List.of(ELECTIONS_AT_MOST),
                                     values -> Optional.of(new Elections(values.get(ELECTIONS_AT_MOST)))),
                             check -> check),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             new WriteLatency(Duration.ZERO).id(),
                             "Median write latency during a fault.",
                             new Fields<Check>(
                                     List.of(LATENCY_AT_MOST),
                                     values -> Optional.of(new WriteLatency(values.get(LATENCY_AT_MOST)))),
                             check -> check),
-                    bare(new WritesStop(), "No write was acknowledged while the fault was held."),
-                    bare(new LocalReadsAnswer(), "The remaining members answered local reads while writes stopped."),
-                    new ChoiceWord.WithValue<>(
+                    plain(new WritesStop(), "No write was acknowledged while the fault was held."),
+                    plain(new LocalReadsAnswer(), "The remaining members answered local reads while writes stopped."),
+                    new Keyword.WithValue<>(
                             new LocalReadGap(Duration.ZERO).id(),
                             "How long any member, affected or not, answered no local read.",
                             new Fields<Check>(
                                     List.of(SILENT_AT_MOST),
                                     values -> Optional.of(new LocalReadGap(values.get(SILENT_AT_MOST)))),
                             check -> check),
-                    bare(new StaleLocalReads(), "The affected members answered local reads with stale data."),
-                    new ChoiceWord.WithValue<>(
+                    plain(new StaleLocalReads(), "The affected members answered local reads with stale data."),
+                    new Keyword.WithValue<>(
                             new StalenessBound(Duration.ZERO).id(),
                             "Maximum staleness of local reads.",
                             new Fields<Check>(
                                     List.of(STALE_AT_MOST),
                                     values -> Optional.of(new StalenessBound(values.get(STALE_AT_MOST)))),
                             check -> check),
-                    bare(
+                    plain(
                             new SessionGuarantees(),
                             "Read-your-writes, monotonic reads, monotonic writes and writes-follow-reads hold."),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             new BrokenGuarantees(Set.of()).id(),
                             "Session guarantees that a lagging server is expected to violate. All others must hold.",
                             new ListShape<>("guarantee", GUARANTEE),
                             named -> new BrokenGuarantees(
                                     named.stream().map(LocatedValue::value).collect(Collectors.toSet()))),
-                    bare(
+                    plain(
                             new ElementsPersist(),
-                            "Each inserted element is stored exactly once from when it is known (workload kind insert)."),
-                    bare(
+                            "Each inserted element is stored exactly once after it is confirmed (workload kind insert)."),
+                    plain(
                             new BankInvariant(),
-                            "All accounts hold the same sum in every snapshot (workload kind bank).")),
+                            "All accounts hold the same total in every snapshot (workload kind bank).")),
             Map.of(
                     new FaultEffective().id(),
-                    "fault-effective is judged in every run that injects: remove the line",
+                    "fault-effective is checked in every run that injects: remove the line",
                     new RedundancyReturns().id(),
-                    "redundancy-returns is judged in every run that awaits it: remove the line",
+                    "redundancy-returns is checked in every run that awaits it: remove the line",
                     new SecondaryLostWrites().id(),
-                    "secondary-lost-writes is judged in every run that observes another store: remove the line"),
+                    "secondary-lost-writes is checked in every run that observes another store: remove the line"),
             Optional.empty());
 
     private ExpectSyntax() {}
@@ -238,11 +238,11 @@ final class ExpectSyntax {
                 : Optional.of("%s could never be decided: %s".formatted(check.id(), reason));
     }
 
-    private static ChoiceWord<Guarantee> guarantee(Guarantee guarantee, String doc) {
-        return new ChoiceWord.WithoutValue<>(guarantee.id(), doc, guarantee);
+    private static Keyword<Guarantee> guarantee(Guarantee guarantee, String doc) {
+        return new Keyword.WithoutValue<>(guarantee.id(), doc, guarantee);
     }
 
-    private static ChoiceWord<Check> bare(Check check, String doc) {
-        return new ChoiceWord.WithoutValue<>(check.id(), doc, check);
+    private static Keyword<Check> plain(Check check, String doc) {
+        return new Keyword.WithoutValue<>(check.id(), doc, check);
     }
 }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
 import muster.catalog.shape.IntegerShape;
+import muster.catalog.shape.Keyword;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.fault.ChangedSettings;
@@ -41,9 +41,9 @@ final class FaultSyntax {
     private static final Choice<CutScope> SIDE = new Choice<>(
             "side",
             List.of(
-                    new ChoiceWord.WithoutValue<>("peers", "The other members.", CutScope.PEERS),
-                    new ChoiceWord.WithoutValue<>("clients", "Its clients.", CutScope.CLIENTS),
-                    new ChoiceWord.WithoutValue<>("both", "Members and clients.", CutScope.BOTH)));
+                    new Keyword.WithoutValue<>("peers", "The other members.", CutScope.PEERS),
+                    new Keyword.WithoutValue<>("clients", "Its clients.", CutScope.CLIENTS),
+                    new Keyword.WithoutValue<>("both", "Members and clients.", CutScope.BOTH)));
 
     private static final Field<CutScope> ISOLATE_FROM =
             new Field<>("from", "Side that the member is cut off from.", SIDE);
@@ -54,9 +54,9 @@ final class FaultSyntax {
             new Choice<>(
                     "peer",
                     List.of(
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "one", "One unaffected member: the leader, if possible.", PeerScope.ONE),
-                            new ChoiceWord.WithoutValue<>("rest", "Every unaffected member.", PeerScope.REST))));
+                            new Keyword.WithoutValue<>("rest", "Every unaffected member.", PeerScope.REST))));
 
     private static final Field<Direction> DIRECTION = new Field<>(
             "direction",
@@ -64,9 +64,9 @@ final class FaultSyntax {
             new Choice<>(
                     "direction",
                     List.of(
-                            new ChoiceWord.WithoutValue<>("both", "Incoming and outgoing packets.", Direction.BOTH),
-                            new ChoiceWord.WithoutValue<>("in", "Incoming packets.", Direction.IN),
-                            new ChoiceWord.WithoutValue<>("out", "Outgoing packets.", Direction.OUT))),
+                            new Keyword.WithoutValue<>("both", "Incoming and outgoing packets.", Direction.BOTH),
+                            new Keyword.WithoutValue<>("in", "Incoming packets.", Direction.IN),
+                            new Keyword.WithoutValue<>("out", "Outgoing packets.", Direction.OUT))),
             Optional.of(Direction.BOTH));
 
     private static final Field<CutScope> LOSS_TO = new Field<>("to", "Side of the link that loses packets.", SIDE);
@@ -98,14 +98,14 @@ final class FaultSyntax {
             new Choice<>(
                     "level",
                     List.of(
-                            new ChoiceWord.WithoutValue<>("off", "Nothing.", "off"),
-                            new ChoiceWord.WithoutValue<>("local", "The primary's own disk.", "local"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>("off", "Nothing.", "off"),
+                            new Keyword.WithoutValue<>("local", "The primary's own disk.", "local"),
+                            new Keyword.WithoutValue<>(
                                     "remote-write",
                                     "The standby has written the WAL, but not flushed it.",
                                     "remote_write"),
-                            new ChoiceWord.WithoutValue<>("on", "The standby's disk.", "on"),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>("on", "The standby's disk.", "on"),
+                            new Keyword.WithoutValue<>(
                                     "remote-apply", "The standby has replayed the WAL.", "remote_apply"))),
             Optional.of(""));
 
@@ -121,47 +121,47 @@ final class FaultSyntax {
     static final Choice<Fault> SHAPE = new Choice<>(
             "fault",
             List.of(
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "kill",
                             "The process is killed (SIGKILL) and stays dead until the recovery.",
                             new ProcessKill()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "stop",
                             "The process shuts down cleanly (SIGTERM), as for a restart, and stays down until the recovery.",
                             new ProcessStop()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "pause",
                             "The process is suspended (SIGSTOP) until recovery: its connections stay open, but it does not respond.",
                             new ProcessPause()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "reboot",
                             "The member's node reboots cleanly, and comes back by itself. K3s only.",
                             new NodeReboot()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "power-cut",
                             "The member's node is switched off and on by hand, as the terminal asks. K3s only.",
                             new PowerCut()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "node-loss",
                             "The member's node fails, with all its pods. PostgreSQL in pods only.",
                             new NodeLoss()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "node-partition",
                             "The member's whole node is isolated, and its processes keep running. PostgreSQL in pods only.",
                             new NodePartition()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "switchover",
                             "Requests a switchover from Patroni or CloudNativePG. Only for PostgreSQL that one of them manages.",
                             new RequestedSwitchover()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "lose-data",
                             "The process dies (SIGKILL) and its data is gone; the recovery puts an empty member in its place.",
                             new DataLoss()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "lose-disk",
                             "The process dies (SIGKILL) and its disk becomes unavailable; the recovery restores it, unless the cluster was rebuilt without it. K3s only.",
                             new DiskLoss()),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "isolate",
                             "A packet filter on the member's node isolates it from its peers, its clients or both.",
                             new Fields<Fault>(
@@ -169,14 +169,14 @@ final class FaultSyntax {
                                     values -> Optional.of(
                                             new NetworkIsolation(values.get(ISOLATE_FROM), values.get(DIRECTION)))),
                             fault -> fault),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "cut",
                             "A packet filter on the member's node cuts its link to one peer, or to all unaffected peers.",
                             new Fields<Fault>(
                                     List.of(CUT_FROM, DIRECTION),
                                     values -> Optional.of(new LinkCut(values.get(CUT_FROM), values.get(DIRECTION)))),
                             fault -> fault),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "loss",
                             "A packet filter on the member's node drops some packets at random.",
                             new Fields<Fault>(
@@ -184,25 +184,25 @@ final class FaultSyntax {
                                     values ->
                                             Optional.of(new PacketLoss(values.get(LOSS_TO), values.get(LOSS_PERCENT)))),
                             fault -> fault),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "delay",
                             "Delays the member's outgoing packets.",
                             new Fields<Fault>(List.of(DELAY_TO, LATENCY, JITTER), FaultSyntax::delay),
                             fault -> fault),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "settings",
                             "Overrides settings of a PostgreSQL server.",
                             new Fields<Fault>(List.of(STANDBYS, COMMIT, APPLY_DELAY), FaultSyntax::settings),
                             fault -> fault),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "disk-full",
                             "Fills the member's disk until it crashes. Its data must be on a separate file system.",
                             new DiskFull()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "quota-full",
                             "etcd's space quota is full: every member refuses writes until the recovery.",
                             new QuotaFull()),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "clock-jump",
                             "Moves the server's clock forward. Not supported for etcd.",
                             new Fields<Fault>(
@@ -217,7 +217,7 @@ final class FaultSyntax {
         Duration latency = values.get(LATENCY);
         Duration jitter = values.get(JITTER);
         if (jitter.compareTo(latency) > 0) {
-            values.refuse(values.place(JITTER), "the jitter is more than the latency");
+            values.refuse(values.position(JITTER), "the jitter is more than the latency");
             return Optional.empty();
         }
         return Optional.of(new PacketDelay(values.get(DELAY_TO), latency, jitter));
@@ -229,7 +229,7 @@ final class FaultSyntax {
         Duration delay = values.get(APPLY_DELAY);
         if (standbys.isEmpty() && commit.isEmpty() && delay.isZero()) {
             values.refuse(
-                    values.place(STANDBYS),
+                    values.position(STANDBYS),
                     "no setting is named: add synchronous-standbys, synchronous-commit or apply-delay");
             return Optional.empty();
         }

@@ -3,10 +3,10 @@ package muster.catalog;
 import java.util.List;
 import java.util.Optional;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ProseShape;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
@@ -25,12 +25,11 @@ final class RunbookStepSyntax {
             new Choice<>(
                     "server",
                     List.of(
-                            new ChoiceWord.WithoutValue<>("each", "Each server.", Where.EACH),
-                            new ChoiceWord.WithoutValue<>(
-                                    "member", "The server of the member in question.", Where.MEMBER),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>("each", "Each server.", Where.EACH),
+                            new Keyword.WithoutValue<>("member", "The server of the affected member.", Where.MEMBER),
+                            new Keyword.WithoutValue<>(
                                     "primary", "The server of the PostgreSQL primary.", Where.PRIMARY),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "standby", "The server of a PostgreSQL standby.", Where.STANDBY))),
             Optional.of(Where.ANY));
 
@@ -59,7 +58,9 @@ final class RunbookStepSyntax {
         String run = values.get(RUN);
         String change = values.get(CHANGE);
         if (!run.isEmpty() && !change.isEmpty()) {
-            values.refuse(values.place(CHANGE), "a step has one command: write run or change, and another step");
+            values.refuse(
+                    values.position(CHANGE),
+                    "a step has one command, either run or change: add another step for the second");
             return Optional.empty();
         }
         return Optional.of(

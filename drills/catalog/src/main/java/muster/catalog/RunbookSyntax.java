@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.NamedShape;
@@ -58,7 +58,7 @@ final class RunbookSyntax {
 
     /** A list of names of shared parts and of own ones; or one plain text, as in drills of version 0.1. */
     private static <T> ValueShape<List<T>> section(
-            String noun, List<ChoiceWord<List<T>>> shared, ValueShape<T> own, Function<String, List<T>> plain) {
+            String noun, List<Keyword<List<T>>> shared, ValueShape<T> own, Function<String, List<T>> plain) {
         ValueShape<List<T>> part =
                 new TextOrStructureShape<>(new Choice<>("shared " + noun, shared), new ConvertedShape<>(own, List::of));
         return new TextOrStructureShape<>(

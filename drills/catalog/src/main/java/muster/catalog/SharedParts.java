@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.catalog.shape.ChoiceWord;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ValueShape;
 import muster.catalog.yaml.YamlNode;
 import muster.catalog.yaml.YamlProblems;
@@ -30,24 +30,24 @@ final class SharedParts {
     }
 
     /**
-     * Returns the words of one section of the file, each with its value.
+     * Returns the keywords of one section of the file, each with its value.
      *
      * @param section the name of the section
      * @param noun what each of its entries is
      * @param shape the shape of an entry
      */
-    <T> List<ChoiceWord<T>> words(String section, String noun, ValueShape<T> shape) {
+    <T> List<Keyword<T>> keywords(String section, String noun, ValueShape<T> shape) {
         YamlProblems problems = new YamlProblems();
-        List<ChoiceWord<T>> words = new ArrayList<>();
+        List<Keyword<T>> keywords = new ArrayList<>();
         if (content.value(section).orElseThrow() instanceof YamlNode.Mapping named) {
             for (YamlNode.Entry entry : named.entries()) {
-                shape.read(entry.value(), entry.word(), problems)
-                        .ifPresent(value -> words.add(new ChoiceWord.WithoutValue<>(
-                                entry.word(), "A %s that several drills share.".formatted(noun), value)));
+                shape.read(entry.value(), entry.key(), problems)
+                        .ifPresent(value -> keywords.add(new Keyword.WithoutValue<>(
+                                entry.key(), "A %s that several drills share.".formatted(noun), value)));
             }
         }
         requireNone(problems);
-        return words;
+        return keywords;
     }
 
     private void requireNone(YamlProblems problems) {

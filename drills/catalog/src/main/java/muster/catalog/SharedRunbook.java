@@ -1,8 +1,8 @@
 package muster.catalog;
 
 import java.util.List;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.ConvertedShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.ValueShape;
@@ -16,12 +16,12 @@ final class SharedRunbook {
 
     private SharedRunbook() {}
 
-    static List<ChoiceWord<List<RunbookStep>>> steps() {
-        return PARTS.words("steps", "step", list("step", RunbookStepSyntax.STEP));
+    static List<Keyword<List<RunbookStep>>> steps() {
+        return PARTS.keywords("steps", "step", list("step", RunbookStepSyntax.STEP));
     }
 
-    static List<ChoiceWord<List<RunbookDecision>>> decisions() {
-        return PARTS.words("decisions", "decision", list("decision", RunbookStepSyntax.DECISION));
+    static List<Keyword<List<RunbookDecision>>> decisions() {
+        return PARTS.keywords("decisions", "decision", list("decision", RunbookStepSyntax.DECISION));
     }
 
     private static <T> ValueShape<List<T>> list(String noun, ValueShape<T> shape) {

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.FormattedShape;
+import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.NamedShape;
@@ -38,33 +38,33 @@ final class StepSyntax {
     private static final Choice<Target> TARGET = new Choice<>(
             "target",
             List.of(
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "leader", "The member that leads when the step begins.", new Target.Leader()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "primary",
-                            "The PostgreSQL server that takes writes when the step begins.",
+                            "The PostgreSQL server that accepts writes when the step begins.",
                             new Target.Leader()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "follower", "One member that follows when the step begins.", new Target.Follower()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "standby",
                             "One PostgreSQL server that follows the primary when the step begins.",
                             new Target.Follower()),
-                    new ChoiceWord.WithoutValue<>("every", "Every member, the leader first.", new Target.Every()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>("every", "Every member, the leader first.", new Target.Every()),
+                    new Keyword.WithoutValue<>(
                             "quorum",
                             "The fewest members whose failure causes quorum loss, the leader first.",
                             new Target.QuorumOfMembers()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "minority",
                             "As many members as the cluster can lose, the leader first.",
                             new Target.Minority()),
-                    new ChoiceWord.WithoutValue<>(
+                    new Keyword.WithoutValue<>(
                             "spared", "One member that the target quorum does not include.", new Target.Spared()),
-                    new ChoiceWord.WithoutValue<>("first", "The first member, in the site's order.", new Target.Nth(1)),
-                    new ChoiceWord.WithoutValue<>("second", "The second member.", new Target.Nth(2)),
-                    new ChoiceWord.WithoutValue<>("third", "The third member.", new Target.Nth(3)),
-                    new ChoiceWord.WithoutValue<>("hit", "The target of the enclosing inject step.", new Target.Hit())),
+                    new Keyword.WithoutValue<>("first", "The first member, in the site's order.", new Target.Nth(1)),
+                    new Keyword.WithoutValue<>("second", "The second member.", new Target.Nth(2)),
+                    new Keyword.WithoutValue<>("third", "The third member.", new Target.Nth(3)),
+                    new Keyword.WithoutValue<>("hit", "The target of the enclosing inject step.", new Target.Hit())),
             Map.of(),
             Optional.of(MEMBER));
 
@@ -94,7 +94,7 @@ final class StepSyntax {
             "Condition to wait for.",
             new Choice<>(
                     "redundancy",
-                    List.of(new ChoiceWord.WithoutValue<>(
+                    List.of(new Keyword.WithoutValue<>(
                             "full", "Every voter answers, follows the same leader and has caught up.", true))));
 
     private static final Field<Duration> AWAIT_WITHIN =
@@ -103,23 +103,23 @@ final class StepSyntax {
     static final Choice<Step> CHOICE = new Choice<>(
             "step",
             List.of(
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "steady",
                             "Nothing is done for this long; the load continues.",
                             QuantityFormat.LENGTH,
                             Step.Steady::new),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "inject",
                             "Injects a fault, holds it, and reverts it.",
                             new Fields<>(
                                     List.of(INJECT_FAULT, INJECT_TARGET, INJECT_FOR, INJECT_STEPS), StepSyntax::inject),
                             step -> step),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "action",
                             "Performs an operator's action, which is not reverted.",
                             new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN), StepSyntax::action),
                             step -> step),
-                    new ChoiceWord.WithValue<>(
+                    new Keyword.WithValue<>(
                             "await",
                             "Waits for a condition.",
                             new Fields<>(List.of(AWAIT_REDUNDANCY, AWAIT_WITHIN), StepSyntax::await),
@@ -151,7 +151,7 @@ final class StepSyntax {
                 values.get(INJECT_STEPS).stream().map(LocatedValue::value).toList();
         if (longest(steps).compareTo(holds) > 0) {
             values.refuse(
-                    values.place(INJECT_STEPS),
+                    values.position(INJECT_STEPS),
                     "the inner steps take up to %s, longer than the %s for which the fault is held"
                             .formatted(QuantityFormat.describe(longest(steps)), QuantityFormat.describe(holds)));
             return Optional.empty();

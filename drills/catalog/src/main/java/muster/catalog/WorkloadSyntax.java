@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import muster.catalog.shape.Choice;
-import muster.catalog.shape.ChoiceWord;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
 import muster.catalog.shape.Fields;
 import muster.catalog.shape.IntegerShape;
+import muster.catalog.shape.Keyword;
 import muster.engine.drill.Workload;
 
 /** Defines the fields of {@code workload}. */
@@ -20,15 +20,15 @@ final class WorkloadSyntax {
             new Choice<>(
                     "kind",
                     List.of(
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "register",
                                     "A few registers, each written again and again.",
                                     Workload.Kind.REGISTER),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "insert",
                                     "Elements of a set, each inserted once under an id of its own.",
                                     Workload.Kind.INSERT),
-                            new ChoiceWord.WithoutValue<>(
+                            new Keyword.WithoutValue<>(
                                     "bank",
                                     "Transfers between accounts of constant sum, and reads of all of them at once.",
                                     Workload.Kind.BANK))),
@@ -77,25 +77,23 @@ final class WorkloadSyntax {
         int swaps = values.get(SWAPS);
         if (reads + swaps > 100 && local == 0) {
             values.refuse(
-                    values.place(SWAPS),
+                    values.position(SWAPS),
                     "reads %d%% and swaps %d%% are more than 100%% together".formatted(reads, swaps));
             return Optional.empty();
         }
         if (reads + local + swaps > 100) {
             values.refuse(
-                    values.place(LOCAL_READS),
+                    values.position(LOCAL_READS),
                     "reads %d%%, local-reads %d%% and swaps %d%% are more than 100%% together"
                             .formatted(reads, local, swaps));
             return Optional.empty();
         }
         if (swaps > 0 && kind != Workload.Kind.REGISTER) {
-            values.refuse(
-                    values.place(SWAPS),
-                    "swaps compare and set registers, and the kind of this workload is another: remove the word");
+            values.refuse(values.position(SWAPS), "swaps need a workload of kind register: remove this key");
             return Optional.empty();
         }
         if (kind == Workload.Kind.BANK && keys < 2) {
-            values.refuse(values.place(KEYS), "a transfer needs two accounts: make keys at least 2");
+            values.refuse(values.position(KEYS), "a transfer needs two accounts: make keys at least 2");
             return Optional.empty();
         }
         return Optional.of(new Workload(

@@ -2,7 +2,7 @@
 # Names in braces differ between the kinds of site.
 steps:
   etcd-members:
-    - do: Ask each member by itself. Who leads, and in which term?
+    - do: Query each member separately. Who leads, and in which term?
       run: etcdctl endpoint status -w table
       shows: |
         A healthy cluster has one leader, one RAFT TERM, and nearly equal RAFT INDEX. A member that does not answer is missing from the

@@ -48,7 +48,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "runbook:",
                         "decision: {ask: Which one, options: [{use: a, drill: x}]}\nrunbook:",
-                        "15:47: unknown word \"drill\"; did you mean \"drills\"?"),
+                        "15:47: unknown key \"drill\"; did you mean \"drills\"?"),
                 // kinds of workload
                 both(
                         "{clients: 3",
@@ -57,7 +57,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "{clients: 3",
                         "{kind: insert, swaps: 10%, clients: 3",
-                        "5:33: swaps compare and set registers, and the kind of this workload is another: remove the word"),
+                        "5:33: swaps need a workload of kind register: remove this key"),
                 reader(
                         "reads: 50%",
                         "reads: 50%, local-reads: 60%",
@@ -74,11 +74,11 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "store: etcd",
                         "store: k3s-scheduler",
-                        "5:11: what a lease's holder does for an object is done once: use kind insert"),
+                        "5:11: the lease holder processes each object only once: use kind insert"),
                 reader(
                         "store: etcd",
                         "store: k3s-pods",
-                        "13:5: linearizable judges what local reads return, and pods keep no registers: use store"
+                        "13:5: linearizable checks the values of local reads, but pods store no registers: use store"
                                 + " kubernetes"),
                 both(
                         "- linearizable",
@@ -106,21 +106,21 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "- linearizable",
                         "- secondary-lost-writes",
-                        "13:5: secondary-lost-writes is judged in every run that"
+                        "13:5: secondary-lost-writes is checked in every run that"
                                 + " observes another store: remove the line"),
                 // keywords
-                both("believes:", "beleives:", "2:1: unknown word \"beleives\"; did you mean \"believes\"?"),
+                both("believes:", "beleives:", "2:1: unknown key \"beleives\"; did you mean \"believes\"?"),
                 both(
                         "store: etcd",
                         "store: etcd\ncolour: red",
-                        "5:1: unknown word \"colour\"; valid here: title, believes, teaches, store,"
+                        "5:1: unknown key \"colour\"; valid here: title, believes, teaches, store,"
                                 + " also-observe, workload, timeline, expect, decision, runbook"),
-                both("keys: 4, ", "", "5:11: the word \"keys\" is missing; it takes a whole number from 1 to 1024"),
+                both("keys: 4, ", "", "5:11: the key \"keys\" is missing; expected a whole number from 1 to 1024"),
                 both(
                         "clients: 3, rate: 100/s",
                         "client: 3, rat: 100/s",
-                        "5:12: unknown word \"client\"; did you mean \"clients\"?",
-                        "5:23: unknown word \"rat\"; did you mean \"rate\"?"),
+                        "5:12: unknown key \"client\"; did you mean \"clients\"?",
+                        "5:23: unknown key \"rat\"; did you mean \"rate\"?"),
                 both("- steady: 1s", "- stedy: 1s", "7:5: unknown step \"stedy\"; did you mean \"steady\"?"),
                 both(
                         "- steady: 1s",
@@ -133,7 +133,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "- linearizable",
                         "- linearizable: true",
-                        "13:5: linearizable takes no value: write the word alone"),
+                        "13:5: linearizable takes no value: write only its name"),
                 both(
                         "- linearizable",
                         "- availability",
@@ -144,11 +144,11 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "- linearizable",
                         "- fault-effective",
-                        "13:5: fault-effective is judged in every run that injects: remove the line"),
+                        "13:5: fault-effective is checked in every run that injects: remove the line"),
                 both(
                         "- linearizable",
                         "- redundancy-returns: 30s",
-                        "13:5: redundancy-returns is judged in every run that awaits it: remove the line"),
+                        "13:5: redundancy-returns is checked in every run that awaits it: remove the line"),
                 both("fault: kill", "fault: kil", "8:21: unknown fault \"kil\"; did you mean \"kill\"?"),
                 both(
                         "fault: kill",
@@ -164,7 +164,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "fault: kill",
                         "fault: {delay: {to: peers, latency: 5ms, jitter: 6ms}}",
                         "8:63: the jitter is more than the latency"),
-                both("fault: kill", "fault: {pause: {}}", "8:22: pause takes no value: write the word alone"),
+                both("fault: kill", "fault: {pause: {}}", "8:22: pause takes no value: write only its name"),
                 both("target: leader", "target: leadr", "8:35: unknown target \"leadr\"; did you mean \"leader\"?"),
                 both(
                         "target: leader",
@@ -257,7 +257,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 reader(
                         "first: Ask every member.",
                         "first: [{do: a, run: b, change: c}]",
-                        "17:35: a step has one command: write run or change, and another step"),
+                        "17:35: a step has one command, either run or change: add another step for the second"),
                 both(
                         "teaches: [quorum]",
                         "teaches: quorum",
@@ -298,25 +298,19 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "12:5: lost-writes could never be decided: no call of the workload writes (reads: 100%)",
                         "13:5: linearizable could never be decided: it needs calls that read and calls that write"),
                 // YAML features that drills do not support
-                reader("title: The", "title: &t The", "1:8: anchors (&t) are not part of a drill: remove it"),
+                reader("title: The", "title: &t The", "1:8: anchors (&t) are not supported: remove it"),
                 reader(
                         "teaches: [quorum]",
                         "teaches: &t [quorum, *t]",
-                        "3:10: anchors (&t) are not part of a drill: remove it",
-                        "3:22: aliases (*t) are not part of a drill: write the value out"),
-                reader(
-                        "title: The",
-                        "title: !include The",
-                        "1:8: tags (\"!include\") are not part of a drill: remove it"),
+                        "3:10: anchors (&t) are not supported: remove it",
+                        "3:22: aliases (*t) are not supported: repeat the value"),
+                reader("title: The", "title: !include The", "1:8: tags (\"!include\") are not supported: remove it"),
                 both(
                         "clients: 3",
                         "<<: {clients: 3}",
-                        "5:12: merge keys (<<) are not part of a drill: write the words" + " out",
-                        "5:11: the word \"clients\" is missing; it takes a whole number from 1 to 64"),
-                reader(
-                        "store: etcd",
-                        "store: etcd\ntitle: Again",
-                        "5:1: duplicate word \"title\"; the first is at 1:1"),
+                        "5:12: merge keys (<<) are not supported: repeat the keys",
+                        "5:11: the key \"clients\" is missing; expected a whole number from 1 to 64"),
+                reader("store: etcd", "store: etcd\ntitle: Again", "5:1: duplicate key \"title\"; the first is at 1:1"),
                 reader(
                         "within: 30s}",
                         "within: 30s\n} 3, rate",
@@ -324,11 +318,11 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "store: etcd",
                         "store: etcd\n7: etcd",
-                        "5:1: a word must precede the colon; found the number" + " \"7\""),
+                        "5:1: a key must precede the colon; found the number" + " \"7\""),
                 reader(
                         "title: The",
                         "%YAML 1.2\n---\ntitle: The",
-                        "1:1: directives (%YAML, %TAG) are not part of a drill:" + " remove the line"),
+                        "1:1: directives (%YAML, %TAG) are not supported:" + " remove the line"),
                 reader(
                         "verify: One leader.",
                         "verify: One leader.\n---\ntitle: Two",

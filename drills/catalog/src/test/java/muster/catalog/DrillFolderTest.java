@@ -40,7 +40,7 @@ class DrillFolderTest {
         assertThat(listing.refused())
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.getMessage())
-                        .startsWith(path.resolve("broken.yaml") + ":1:1: the word \"believes\" is missing"));
+                        .startsWith(path.resolve("broken.yaml") + ":1:1: the key \"believes\" is missing"));
     }
 
     @Test

@@ -82,7 +82,7 @@ final class ConnectionErrors {
             return PLAIN_TEXT;
         }
         if (text.startsWith("UNIMPLEMENTED") || text.contains("unknown service")) {
-            return "speaks gRPC, and is not etcd";
+            return "speaks gRPC, but is not etcd";
         }
         if (ended(text)) {
             return credentials == null
@@ -109,7 +109,7 @@ final class ConnectionErrors {
         boolean expired = EtcdOutcomes.find(CertificateExpiredException.class, path) != null;
         int index = path.getIndex();
         if (path.getCertPath() == null || index < 0) {
-            return "its certificate is outside its dates: " + EtcdOutcomes.describe(path);
+            return "its certificate is expired or not yet valid: " + EtcdOutcomes.describe(path);
         }
         X509Certificate certificate =
                 (X509Certificate) path.getCertPath().getCertificates().get(index);

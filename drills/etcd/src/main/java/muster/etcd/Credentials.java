@@ -87,7 +87,7 @@ record Credentials(
         } catch (GeneralSecurityException e) {
             throw new UserException(
                     ErrorMessage.of("key-unreadable", "%s/client.key %s", keys.origin(), e.getMessage()),
-                    "look at that file on the node",
+                    "check that file on the node",
                     e);
         }
     }
@@ -175,7 +175,7 @@ record Credentials(
         if (Files.isDirectory(file)) {
             throw new UserException(
                     ErrorMessage.of("certificate-unreadable", "%s is a folder", file),
-                    Suggestion.of("name a file that holds %s", Suggestion.of(what)));
+                    Suggestion.of("use a file that contains %s", Suggestion.of(what)));
         }
         try (InputStream in = Files.newInputStream(file)) {
             return certificates(file.toString(), in);
@@ -193,13 +193,13 @@ record Credentials(
         } catch (CertificateException e) {
             // Omit the parser's exception as the cause. It may quote the file, which may be a private key.
             throw new UserException(
-                    ErrorMessage.of("certificate-unreadable", "%s holds no certificate in PEM", file),
-                    "name a file that holds one");
+                    ErrorMessage.of("certificate-unreadable", "%s contains no PEM certificate", file),
+                    "use a file that contains one");
         }
         if (found.isEmpty()) {
             throw new UserException(
                     ErrorMessage.of("certificate-unreadable", "%s holds no certificate", file),
-                    "name a file that holds one");
+                    "use a file that contains one");
         }
         Instant now = Instant.now();
         for (X509Certificate certificate : found) {
@@ -237,7 +237,7 @@ record Credentials(
         } catch (GeneralSecurityException e) {
             throw new UserException(
                     ErrorMessage.of("certificate-unreadable", "%s %s", file, e.getMessage()),
-                    "name a file that holds " + KEY,
+                    "use a file that contains " + KEY,
                     e);
         }
     }
@@ -246,7 +246,7 @@ record Credentials(
         if (error instanceof NoSuchFileException) {
             return new UserException(
                     ErrorMessage.of("no-such-file", "%s does not exist", file),
-                    Suggestion.of("name a file that holds %s", Suggestion.of(what)),
+                    Suggestion.of("use a file that contains %s", Suggestion.of(what)),
                     error);
         }
         if (error instanceof AccessDeniedException) {
@@ -257,7 +257,7 @@ record Credentials(
         }
         return new UserException(
                 ErrorMessage.of("file-unreadable", "%s cannot be read: %s", file, error.getMessage()),
-                Suggestion.of("name a file that holds %s", Suggestion.of(what)),
+                Suggestion.of("use a file that contains %s", Suggestion.of(what)),
                 error);
     }
 }

@@ -24,7 +24,7 @@ public record EtcdAccess(
      */
     public EtcdAccess {
         if ((certificate == null) != (key == null)) {
-            throw new IllegalArgumentException("a certificate and its key come together");
+            throw new IllegalArgumentException("a client certificate and its key must be given together");
         }
         if (authority == null && certificate != null) {
             throw new IllegalArgumentException("a client certificate needs a CA certificate");

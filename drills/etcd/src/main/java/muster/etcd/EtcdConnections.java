@@ -120,12 +120,12 @@ final class EtcdConnections implements AutoCloseable {
     static List<String> instrument(Duration deadline) {
         return List.of(
                 "workload: jetcd, one connection to one member for each client, no retries, no redirects",
-                "connect: given up after %d ms, tried again %d ms after a failure (gRPC's growing back-off is not used)"
+                "connect: timeout %d ms, retry %d ms after a failure (no exponential back-off)"
                         .formatted(CONNECT_TIMEOUT.toMillis(), OneEndpointPolicy.PAUSE.toMillis()),
                 "no connection: the call fails at once and is counted as refused",
                 "call: gRPC deadline of %d s, longer than etcd's own; the workload stops waiting earlier"
                         .formatted(deadline.toSeconds()),
-                "keepalive: pinged after %d s of silence, given up after %d s more"
+                "keepalive: ping after %d s without data, timeout %d s"
                         .formatted(KEEPALIVE.toSeconds(), KEEPALIVE_TIMEOUT.toSeconds()));
     }
 }

@@ -60,7 +60,7 @@ final class EtcdDiagnosis {
         if (member.foreign()) {
             add(
                     EtcdFinding.Kind.OTHER_CLUSTER,
-                    "%s belongs to another cluster (%s) and has no part in this one. Stop it, move its data directory away, and replace the member"
+                    "%s belongs to another cluster (%s), not to this one. Stop it, move its data directory away, and replace the member"
                             .formatted(member.name(), cluster(Objects.requireNonNull(answer))),
                     raft.serving()
                             ? remove(member)
@@ -102,9 +102,9 @@ final class EtcdDiagnosis {
         if (behind > RaftView.CATCHING_UP) {
             add(
                     EtcdFinding.Kind.CATCHING_UP,
-                    "%s is %d entries behind the leader and does not help a majority yet"
+                    "%s is %d entries behind the leader and cannot acknowledge new writes yet"
                             .formatted(member.name(), behind),
-                    Suggestion.of("wait, then ask again: muster status"));
+                    Suggestion.of("wait, then check again: muster status"));
         } else if (raft.leaderId() != 0) {
             add(
                     EtcdFinding.Kind.NO_LEADER,
@@ -119,18 +119,17 @@ final class EtcdDiagnosis {
         }
     }
 
-    private void stray(Membership.UnassignedAnswer stray) {
-        MemberAnswer answer = stray.answer();
+    private void stray(Membership.UnassignedAnswer unassigned) {
+        MemberAnswer answer = unassigned.answer();
         String name = answer.asked().name();
-        switch (stray.reason()) {
+        switch (unassigned.reason()) {
             case SAME_MEMBER ->
                 add(EtcdFinding.Kind.SAME_MEMBER, "%s and %s are one member".formatted(counted(answer), name), null);
             case OTHER_CLUSTER ->
                 add(
                         EtcdFinding.Kind.OTHER_CLUSTER,
-                        "%s belongs to another cluster (%s) and has no part in this one"
-                                .formatted(name, cluster(answer)),
-                        Suggestion.of("ask each cluster for itself: muster status --endpoints %s", url(answer)));
+                        "%s belongs to another cluster (%s), not to this one".formatted(name, cluster(answer)),
+                        Suggestion.of("query each cluster separately: muster status --endpoints %s", url(answer)));
             case NOT_LISTED -> notListed(answer);
             case UNKNOWN_ADDRESS ->
                 add(
@@ -166,7 +165,7 @@ final class EtcdDiagnosis {
                                     more,
                                     newest.get().name()),
                     Suggestion.of(
-                            "decide whose data stays, and stop etcd at the other: %s or %s",
+                            "decide which data to keep, and stop etcd at the other: %s or %s",
                             newest.get().address(), url(answer)));
         } else {
             add(
@@ -253,7 +252,7 @@ final class EtcdDiagnosis {
                         .filter(member -> member.name().equals(group.getFirst())))
                 .findFirst()
                 .map(this::remove)
-                .orElseGet(() -> Suggestion.of("decide whose data stays, and replace the other members"));
+                .orElseGet(() -> Suggestion.of("decide which data to keep, and replace the other members"));
     }
 
     /** After {@code --force-new-cluster}, the other members can go on as a cluster of their own with the same id. */
@@ -265,7 +264,7 @@ final class EtcdDiagnosis {
                 .filter(MemberAnswer::serves)
                 .forEach(serving::add);
         membership.strays().stream()
-                .filter(stray -> stray.reason() == Membership.Reason.NOT_LISTED)
+                .filter(unassigned -> unassigned.reason() == Membership.Reason.NOT_LISTED)
                 .map(Membership.UnassignedAnswer::answer)
                 .filter(MemberAnswer::serves)
                 .forEach(serving::add);
@@ -274,10 +273,10 @@ final class EtcdDiagnosis {
                 if (!one.list().isEmpty() && !one.list().has(other.id())) {
                     add(
                             EtcdFinding.Kind.TWO_CLUSTERS,
-                            "%s serves without %s, which serves too: what is written to one is missing in the other"
+                            "%s serves without %s, which serves too: each misses the writes of the other"
                                     .formatted(one.asked().name(), other.asked().name()),
                             Suggestion.of(
-                                    "decide whose data stays, and stop etcd at the other: %s or %s",
+                                    "decide which data to keep, and stop etcd at the other: %s or %s",
                                     url(one), url(other)));
                     return;
                 }

@@ -93,7 +93,7 @@ public final class EtcdInspector {
         }
         boolean answered = membership.members().stream().anyMatch(MemberView::answers);
         if (answered && !membership.listed()) {
-            notChecked.add("which members the cluster has: no member reported its list");
+            notChecked.add("cluster membership: no member returned the member list");
         }
         return notChecked;
     }
@@ -124,8 +124,8 @@ public final class EtcdInspector {
         List<ClusterStatus.Row> rows = new ArrayList<>();
         membership.members().forEach(member -> rows.add(row(member, raft)));
         membership.strays().stream()
-                .filter(stray -> stray.reason() != Membership.Reason.SAME_MEMBER)
-                .forEach(stray -> rows.add(row(stray)));
+                .filter(unassigned -> unassigned.reason() != Membership.Reason.SAME_MEMBER)
+                .forEach(unassigned -> rows.add(row(unassigned)));
         return rows;
     }
 
@@ -158,9 +158,9 @@ public final class EtcdInspector {
                 lastResponse == null ? null : now - lastResponse);
     }
 
-    private static ClusterStatus.Row row(Membership.UnassignedAnswer stray) {
-        MemberAnswer answer = stray.answer();
-        String role = EtcdStatusText.role(stray.reason());
+    private static ClusterStatus.Row row(Membership.UnassignedAnswer unassigned) {
+        MemberAnswer answer = unassigned.answer();
+        String role = EtcdStatusText.role(unassigned.reason());
         return new ClusterStatus.Row(
                 answer.asked().name(),
                 null,
@@ -217,10 +217,10 @@ public final class EtcdInspector {
             lines.add(
                     switch (store.serveLocally(answer(member).asked(), deadline)) {
                         case Outcome.Acked acked ->
-                            "serializable reads still answer at %s (revision %d), perhaps stale"
+                            "serializable reads still answer at %s (revision %d), possibly stale"
                                     .formatted(member.name(), acked.stamp().position());
                         case Outcome.AckedLocally acked ->
-                            "serializable reads still answer at %s, perhaps stale: %s"
+                            "serializable reads still answer at %s, possibly stale: %s"
                                     .formatted(member.name(), acked.warning());
                         case Outcome.Refused refused -> "%s: %s".formatted(member.name(), refused.why());
                         case Outcome.Unknown unknown -> "%s: %s".formatted(member.name(), unknown.why());

@@ -177,7 +177,8 @@ final class EtcdRunData {
         return switch (outcome) {
             case Outcome.Refused refused -> refused.why();
             case Outcome.Unknown unknown -> unknown.why();
-            case Outcome.Acked _, Outcome.AckedLocally _ -> throw new IllegalStateException("an error is no success");
+            case Outcome.Acked _, Outcome.AckedLocally _ ->
+                throw new IllegalStateException("a success cannot be mapped from an error");
         };
     }
 

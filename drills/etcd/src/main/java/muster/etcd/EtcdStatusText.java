@@ -52,7 +52,7 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
             case SAME_MEMBER, READS_DENIED, LEARNER ->
                 notChecked.isEmpty()
                         ? "healthy, " + tolerance
-                        : "%d of %d voters asked, tolerates %d or more"
+                        : "%d of %d voters queried, tolerates %d or more"
                                 .formatted(answering, quorum.voters(), quorum.tolerates());
         };
     }
@@ -62,7 +62,7 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
         if (raft.leaderId() == 0) {
             return raft.serving() ? "there is a leader; this user may not see it" : "no leader";
         }
-        return "%s leads in term %d; %d of %d voters say so"
+        return "%s leads in term %d; %d of %d voters agree"
                 .formatted(
                         names.of(raft.leaderId()),
                         raft.term(),

@@ -218,7 +218,7 @@ final class MemberQuery implements AutoCloseable {
 
     /** Describes the kind of requests in one line, for the report. */
     String instrument() {
-        return "status: gRPC, one kept connection to each member, no retries";
+        return "status: gRPC, one persistent connection to each member, no retries";
     }
 
     @Override

@@ -37,7 +37,7 @@ final class PrivateKeys {
     static PrivateKey read(String pem) throws GeneralSecurityException {
         Matcher block = BLOCK.matcher(pem);
         if (!block.find()) {
-            throw new InvalidKeySpecException("holds no private key in PEM");
+            throw new InvalidKeySpecException("contains no PEM private key");
         }
         if (block.group(2).contains("Proc-Type: 4,ENCRYPTED") || block.group(1).startsWith("ENCRYPTED")) {
             throw new InvalidKeySpecException("is encrypted with a password");
@@ -54,13 +54,13 @@ final class PrivateKeys {
         try {
             return Base64.getMimeDecoder().decode(text.strip());
         } catch (IllegalArgumentException e) {
-            throw new InvalidKeySpecException("holds a private key that is not base64", e);
+            throw new InvalidKeySpecException("contains a private key that is not valid base64", e);
         }
     }
 
     private static PrivateKey key(byte[] pkcs8) throws GeneralSecurityException {
         InvalidKeySpecException none =
-                new InvalidKeySpecException("holds a private key that is neither EC, RSA nor Ed25519");
+                new InvalidKeySpecException("contains a private key that is neither EC, RSA nor Ed25519");
         for (String algorithm : new String[] {"EC", "RSA", "Ed25519"}) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -87,9 +87,9 @@ final class PrivateKeys {
                 at = inner[1];
             }
         } catch (ArrayIndexOutOfBoundsException e) {
-            throw new InvalidKeySpecException("holds an EC private key that is cut off", e);
+            throw new InvalidKeySpecException("contains a truncated EC private key", e);
         }
-        throw new InvalidKeySpecException("holds an EC private key that does not name its curve");
+        throw new InvalidKeySpecException("contains an EC private key without a curve");
     }
 
     /** Returns the start and the end offset of the content of a DER element. */
@@ -104,7 +104,7 @@ final class PrivateKeys {
             }
         }
         if (length < 0 || length > der.length - start) {
-            throw new InvalidKeySpecException("holds an EC private key that is cut off");
+            throw new InvalidKeySpecException("contains a truncated EC private key");
         }
         return new int[] {start, start + length};
     }

@@ -77,8 +77,8 @@ final class CredentialsTest {
 
     @Test
     void swappedKeyAndCertificate_areRefused() {
-        assertRefused(EtcdAccess.tls(made.file("sec1.key")), "sec1.key", "holds no certificate");
-        assertRefused(key("sec1.pem"), "sec1.pem", "holds no private key in PEM");
+        assertRefused(EtcdAccess.tls(made.file("sec1.key")), "sec1.key", "contains no PEM certificate");
+        assertRefused(key("sec1.pem"), "sec1.pem", "contains no PEM private key");
     }
 
     @Test
@@ -101,7 +101,7 @@ final class CredentialsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "-----BEGIN EC PRIVATE KEY-----\n!!\n-----END EC PRIVATE KEY-----", "garbage"})
     void invalidKey_isRefused(String text) throws IOException {
-        assertRefused(key(key("garbage.key", text)), "garbage.key", "holds ");
+        assertRefused(key(key("garbage.key", text)), "garbage.key", "contains ");
     }
 
     @Test

@@ -171,7 +171,7 @@ final class EtcdInspectorTest {
                 ClusterStatus status = inspect(List.of(member));
 
                 assertThat(status.quorum()).isEqualTo(new Quorum(3, 2));
-                assertThat(status.summary()).isEqualTo("1 of 3 voters asked, tolerates 0 or more");
+                assertThat(status.summary()).isEqualTo("1 of 3 voters queried, tolerates 0 or more");
                 assertThat(status.exit()).isEqualTo(2);
                 assertThat(status.members()).extracting(ClusterStatus.Row::role).contains("not asked");
                 assertThat(status.next().getFirst())

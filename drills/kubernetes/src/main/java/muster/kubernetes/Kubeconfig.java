@@ -50,8 +50,8 @@ public final class Kubeconfig {
      *     in it has expired
      */
     public static Kubeconfig read(Path file, @Nullable String context) {
-        KubeconfigLocations places = KubeconfigLocations.of(file, text(file));
-        Config config = config(file, context, places);
+        KubeconfigLocations locations = KubeconfigLocations.of(file, text(file));
+        Config config = config(file, context, locations);
         List<String> contexts =
                 config.getContexts().stream().map(NamedContext::getName).toList();
         NamedContext current = config.getCurrentContext();
@@ -63,7 +63,7 @@ public final class Kubeconfig {
                             ? Suggestion.of("kubectl config view --kubeconfig %s", file)
                             : Suggestion.of("give --context one of: %s", Suggestion.list(contexts)));
         }
-        new KubeconfigCredentials(config, current, places).check();
+        new KubeconfigCredentials(config, current, locations).check();
         return new Kubeconfig(file, current.getName(), config);
     }
 
@@ -149,7 +149,7 @@ public final class Kubeconfig {
         }
     }
 
-    private static Config config(Path file, @Nullable String context, KubeconfigLocations places) {
+    private static Config config(Path file, @Nullable String context, KubeconfigLocations locations) {
         try {
             return Config.fromKubeconfig(context, file.toFile());
         } catch (KubernetesClientException | IllegalArgumentException e) {
@@ -158,7 +158,7 @@ public final class Kubeconfig {
                             .map(step -> step.getFieldName() == null ? (Object) step.getIndex() : step.getFieldName())
                             .toList()
                     : List.of();
-            throw places.refusal(path, "has an unexpected value here");
+            throw locations.refusal(path, "has an unexpected value here");
         }
     }
 

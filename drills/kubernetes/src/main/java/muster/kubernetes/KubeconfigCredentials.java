@@ -35,7 +35,7 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
      */
     void check() {
         if (!isAddress(config.getMasterUrl())) {
-            throw places.refusal(cluster("server"), "has no address of a server here");
+            throw places.refusal(cluster("server"), "has no server address here");
         }
         if (!Stream.of(config.getOauthToken(), config.getAutoOAuthToken())
                 .allMatch(token -> token == null || token.matches(TOKEN))) {
@@ -46,12 +46,12 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
         try {
             var _ = SSLUtils.trustManagers(config);
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            throw places.refusal(cluster("certificate-authority-data"), "has no CA certificate here that can be read");
+            throw places.refusal(cluster("certificate-authority-data"), "has an unreadable CA certificate here");
         }
         try {
             var _ = SSLUtils.keyManagers(config);
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            throw places.refusal(user("client-key-data"), "has no private key here that can be read");
+            throw places.refusal(user("client-key-data"), "has an unreadable private key here");
         }
     }
 
@@ -90,7 +90,7 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
         } catch (IOException | CertificateException | IllegalArgumentException e) {
-            throw places.refusal(user("client-certificate-data"), "has no client certificate here that can be read");
+            throw places.refusal(user("client-certificate-data"), "has an unreadable client certificate here");
         }
     }
 

@@ -49,7 +49,7 @@ final class KubeconfigLocations {
                     .or(e::getContextMark)
                     .map(grade -> grade.getLine() + 1)
                     .orElse(1);
-            throw refusal(file, line, "is not YAML from here on");
+            throw refusal(file, line, "has invalid YAML here");
         } catch (ReaderException e) {
             String before = text.substring(0, text.offsetByCodePoints(0, e.getPosition()));
             throw refusal(

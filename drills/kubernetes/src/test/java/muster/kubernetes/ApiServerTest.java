@@ -73,7 +73,8 @@ final class ApiServerTest {
 
         assertThat(facts.nodes().getFirst().memberAddress()).isNull();
         assertThat(facts.malformed())
-                .contains("node n1: etcd.k3s.cattle.io/node-address is not an IP address: \"%s\"".formatted(hostile));
+                .contains("node n1: etcd.k3s.cattle.io/node-address is not a valid IP address: \"%s\""
+                        .formatted(hostile));
     }
 
     @Test

@@ -70,7 +70,7 @@ final class KubeconfigTest {
                 write("just a text"),
                 null,
                 "kube config:1: the kubeconfig has an unexpected value here",
-                "fresh kubeconfig");
+                "new kubeconfig");
         refused(write("{}"), "x", "has no context called x", "kubectl config view");
     }
 
@@ -125,14 +125,14 @@ final class KubeconfigTest {
     void read_refusesInvalidServerAddress() throws IOException {
         Path file = write(TWO.formatted("").replace("https://10.0.0.1:6443", "https://secret:secret@x y"));
 
-        refused(file, null, "kube config:4: the kubeconfig has no address of a server here", "fresh kubeconfig");
+        refused(file, null, "kube config:4: the kubeconfig has no server address here", "new kubeconfig");
     }
 
     @Test
     void expiredClientCertificate_isRefusedBeforeConnecting() throws Exception {
         String data = base64(certificate("-3d"));
         Path file = write(TWO.formatted(", client-certificate-data: " + data));
-        refused(file, "prod", "has expired at", "fresh kubeconfig");
+        refused(file, "prod", "has expired at", "new kubeconfig");
     }
 
     private static String base64(Path file) throws IOException {

@@ -56,7 +56,7 @@ class ObjectFieldTest {
         for (Function<ObjectField, Object> reader : readers) {
             assertThatThrownBy(() -> reader.apply(field(value)))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("node n1: annotation is no ")
+                    .hasMessageStartingWith("node n1: annotation is not a valid ")
                     .hasMessageContaining("\"");
         }
         assertThat(ObjectField.isAddress(value)).isFalse();

@@ -129,7 +129,7 @@ public final class Lab {
         return new UserException(
                 ErrorMessage.of(
                         "lab-without-store",
-                        "the lab that is up has %s, and no %s",
+                        "the running lab has %s, and no %s",
                         facts.spec().describe(),
                         postgres ? "PostgreSQL" : "etcd"),
                 Suggestion.of(

@@ -9,11 +9,11 @@ final class LabHealth {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final LabFolder folder;
-    private final InitProcess first;
+    private final InitProcess init;
 
-    LabHealth(LabFolder folder, InitProcess first) {
+    LabHealth(LabFolder folder, InitProcess init) {
         this.folder = folder;
-        this.first = first;
+        this.init = init;
     }
 
     /**
@@ -25,7 +25,7 @@ final class LabHealth {
         ShellCommand command = member.postgres()
                 ? ShellCommand.of("sh", folder.serverScript().toString(), "is-healthy", member.name())
                 : ShellCommand.of("sh", folder.memberScript().toString(), "healthy", member.name());
-        return new LabShell(first, member.node(), member.holderPid())
+        return new LabShell(init, member.node(), member.holderPid())
                 .run(command, LIMIT)
                 .ok();
     }

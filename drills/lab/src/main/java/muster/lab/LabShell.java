@@ -14,12 +14,12 @@ import muster.engine.history.ClusterException;
  */
 final class LabShell implements Shell {
 
-    private final InitProcess first;
+    private final InitProcess init;
     private final String node;
     private final long holderPid;
 
-    LabShell(InitProcess first, String node, long holderPid) {
-        this.first = first;
+    LabShell(InitProcess init, String node, long holderPid) {
+        this.init = init;
         this.node = node;
         this.holderPid = holderPid;
     }
@@ -29,8 +29,8 @@ final class LabShell implements Shell {
      * from outside the lab's user namespace.
      */
     List<String> enterCommand() {
-        List<String> words = new ArrayList<>(List.of("nsenter", "--target", String.valueOf(first.pid())));
-        if (!ProcessTable.namespace(first.pid(), "user").equals(ProcessTable.ownNamespace("user"))) {
+        List<String> words = new ArrayList<>(List.of("nsenter", "--target", String.valueOf(init.pid())));
+        if (!ProcessTable.namespace(init.pid(), "user").equals(ProcessTable.ownNamespace("user"))) {
             // An ordinary user may not drop supplementary groups, which nsenter would try without this option.
             words.addAll(List.of("--user", "--preserve-credentials"));
         }
@@ -61,9 +61,9 @@ final class LabShell implements Shell {
     }
 
     private void requireFirst() {
-        if (!first.alive()) {
+        if (!init.alive()) {
             throw new ClusterException(ErrorMessage.of(
-                    "lab-gone", "%s cannot be reached: the lab's init process %d is gone", node, first.pid()));
+                    "lab-gone", "%s cannot be reached: the lab's init process %d is gone", node, init.pid()));
         }
     }
 }

@@ -106,8 +106,8 @@ public final class LabSite implements Site {
 
     @Override
     public String instanceId() {
-        InitProcess first = facts.first();
-        return "%s:%d:%d".formatted(first.bootId(), first.pid(), first.startTicks());
+        InitProcess init = facts.first();
+        return "%s:%d:%d".formatted(init.bootId(), init.pid(), init.startTicks());
     }
 
     @Override

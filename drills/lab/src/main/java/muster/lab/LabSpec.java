@@ -99,7 +99,7 @@ public record LabSpec(
             parts.add("%d MiB of disk each".formatted(disk.mebibytes()));
         }
         if (clocks) {
-            parts.add("clocks of their own");
+            parts.add("adjustable clocks");
         }
         return String.join(", ", parts);
     }

@@ -199,7 +199,7 @@ final class LabStarter {
                 ErrorMessage.of(
                         "lab-not-started",
                         "the lab did not come up: %s",
-                        (text.isEmpty() ? "its first process ended without a message" : text)),
+                        (text.isEmpty() ? "its init process ended without a message" : text)),
                 "muster doctor shows what this machine lacks");
     }
 
@@ -265,7 +265,8 @@ final class LabStarter {
                 }
                 if (System.nanoTime() > giveUp) {
                     throw unhealthy(
-                            "%s does not let psql in: %s".formatted(member.name(), asked.describe()), member.name());
+                            "%s rejects the login of psql: %s".formatted(member.name(), asked.describe()),
+                            member.name());
                 }
                 Thread.sleep(HEALTH_PAUSE);
             }
@@ -278,14 +279,14 @@ final class LabStarter {
             Map<String, Integer> ports,
             ServerVersions versions,
             boolean ephemeral) {
-        InitProcess first = bootstrap.first();
-        Map<Long, Long> outer = ProcessTable.childrenByInnerPid(first.pid());
+        InitProcess init = bootstrap.first();
+        Map<Long, Long> outer = ProcessTable.childrenByInnerPid(init.pid());
         List<LabFacts.LabMember> members = new ArrayList<>();
         for (String name : spec.names()) {
             members.add(new LabFacts.LabMember(name, outer(bootstrapOutput.holders(), outer, name), ports.get(name)));
         }
         return new LabFacts(
-                first,
+                init,
                 spec,
                 members,
                 outer(bootstrapOutput.holders(), outer, "client"),

@@ -28,7 +28,7 @@ final class MemberDisks {
             throw new UserException(
                     ErrorMessage.of(
                             "no-own-disk",
-                            "%s has no file system of its own that could be filled: its data is in the lab's directory",
+                            "%s has no separate file system to fill: its data is in the lab's directory",
                             member.name()),
                     Suggestion.of(
                             "muster lab down && %s", spec.with(DiskLimit.USUAL).command()));

@@ -21,7 +21,7 @@ enum Program {
     PERL("perl", "perl-base", "slow links, where the kernel has no netem"),
     UNSHARE("unshare", "util-linux", "namespaces"),
     NSENTER("nsenter", "util-linux", "running a command on a member's node"),
-    SETSID("setsid", "util-linux", "sessions of their own for the lab's processes"),
+    SETSID("setsid", "util-linux", "separate sessions for the lab's processes"),
     FLOCK("flock", "util-linux", "locks for starting a member"),
     NSPAWN("systemd-nspawn", "systemd-container", "a machine container for each server of K3s"),
     DEBOOTSTRAP("debootstrap", "debootstrap", "the root file system of the servers of K3s"),

@@ -26,7 +26,7 @@ public final class Requirements {
         all.add(postgres());
         all.add(new Requirement(
                 "namespaces",
-                "a network and a process table of the lab's own",
+                "separate network and PID namespaces for the lab",
                 forbidden.isPresent() || Program.UNSHARE.find().isEmpty()
                         ? Optional.empty()
                         : Optional.of(Namespaces.ordinaryUser() ? "in a user namespace" : "as root"),

@@ -50,7 +50,7 @@ dies_within() {
 case $verb in
     fill)
         if ! mountpoint -q "$disk"; then
-            echo "$name: has no file system of its own, so nothing was filled" >&2
+            echo "$name: has no separate file system, so nothing was filled" >&2
             exit 1
         fi
         require_fillable

@@ -127,7 +127,7 @@ final class EtcdDiskFullTest {
     void memberWithoutSeparateDisk_isRefusedWithTheLabCommand() {
         assertThatThrownBy(() -> new MemberDisks(lab.folder(), LabSpec.USUAL).fill(one))
                 .isInstanceOf(UserException.class)
-                .hasMessage("m1 has no file system of its own that could be filled: its data is in the lab's directory")
+                .hasMessage("m1 has no separate file system to fill: its data is in the lab's directory")
                 .extracting(e -> ((UserException) e).remedy())
                 .isEqualTo("muster lab down && muster lab up --etcd 3 --timers stock --disk-limit 512M");
     }

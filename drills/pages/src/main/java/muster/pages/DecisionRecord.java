@@ -56,8 +56,8 @@ final class DecisionRecord {
     }
 
     private static String outcome(Findings findings) {
-        boolean broken =
-                findings.verdicts().stream().anyMatch(judged -> judged.verdict().equals("broken"));
+        boolean broken = findings.verdicts().stream()
+                .anyMatch(checked -> checked.verdict().equals("broken"));
         if (broken || !findings.unrecovered().isEmpty()) {
             return "Not decided. A check is broken: fix the cause, or choose another option.";
         }
@@ -68,39 +68,38 @@ final class DecisionRecord {
 
     private static List<String> reasons(Findings findings) {
         List<String> lines = new ArrayList<>();
-        for (CheckResult judged : findings.verdicts()) {
+        for (CheckResult checked : findings.verdicts()) {
             lines.add("%s %s: %s, allowed %s. %s"
                     .formatted(
-                            judged.check(),
-                            judged.verdict().equals("holds") ? "holds" : "is " + judged.verdict(),
-                            judged.measured(),
-                            judged.allows(),
-                            judged.why()));
+                            checked.check(),
+                            checked.verdict().equals("holds") ? "holds" : "is " + checked.verdict(),
+                            checked.measured(),
+                            checked.allows(),
+                            checked.why()));
         }
         findings.unrecovered().forEach(left -> lines.add("Not recovered: " + left));
-        return lines.isEmpty() ? List.of("The run judged nothing.") : lines;
+        return lines.isEmpty() ? List.of("The run had no checks.") : lines;
     }
 
     private static List<String> consequences(Findings findings, RunbookFacts runbookFacts) {
         List<String> lines = new ArrayList<>();
-        WriteCounts accounts = findings.accounts();
-        if (accounts.readBack() && accounts.lost() == 0 && accounts.found() > 0) {
-            lines.add("Good, because each of %s was there after recovery."
-                    .formatted(Quantities.count(accounts.found(), "acknowledged write")));
+        WriteCounts writeCounts = findings.accounts();
+        if (writeCounts.readBack() && writeCounts.lost() == 0 && writeCounts.found() > 0) {
+            lines.add("Good, because each of %s was in the store after recovery."
+                    .formatted(Quantities.count(writeCounts.found(), "acknowledged write")));
         }
-        if (accounts.lost() > 0) {
-            lines.add("Bad, because %s not there after recovery."
+        if (writeCounts.lost() > 0) {
+            lines.add("Bad, because %s missing after recovery."
                     .formatted(
-                            accounts.lost() == 1
+                            writeCounts.lost() == 1
                                     ? "1 acknowledged write was"
-                                    : Quantities.grouped(accounts.lost()) + " acknowledged writes were"));
+                                    : Quantities.grouped(writeCounts.lost()) + " acknowledged writes were"));
         }
-        lines.add("Bad, because clients must tolerate this time without writes: %s."
-                .formatted(runbookFacts.gap("writes")));
-        if (accounts.unknown() > 0) {
+        lines.add("Bad, because clients must tolerate this write outage: %s.".formatted(runbookFacts.gap("writes")));
+        if (writeCounts.unknown() > 0) {
             lines.add(
                     "Bad, because %s ended without an answer: clients must be able to repeat a write, or to check whether it was applied."
-                            .formatted(Quantities.count(accounts.unknown(), "write")));
+                            .formatted(Quantities.count(writeCounts.unknown(), "write")));
         }
         return lines;
     }

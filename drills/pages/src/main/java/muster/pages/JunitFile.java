@@ -57,7 +57,7 @@ final class JunitFile {
     static String of(Report report) {
         Findings findings = report.findings();
         List<Case> cases = new ArrayList<>();
-        findings.verdicts().forEach(judged -> cases.add(judged(judged)));
+        findings.verdicts().forEach(checked -> cases.add(judged(checked)));
         cases.add(recovery(findings));
         cases.add(ended(report, cases.stream().anyMatch(Case::red)));
         Suite suite = new Suite(
@@ -71,16 +71,16 @@ final class JunitFile {
         return TEMPLATE.fill(suite, Map.of());
     }
 
-    private static Case judged(CheckResult judged) {
-        String message = "%s: %s; allowed: %s".formatted(judged.check(), judged.measured(), judged.allows());
-        String text = String.join("\n", judged.witness());
+    private static Case judged(CheckResult checked) {
+        String message = "%s: %s; allowed: %s".formatted(checked.check(), checked.measured(), checked.allows());
+        String text = String.join("\n", checked.witness());
         Problem problem =
-                new Problem(judged.verdict(), message, text.isEmpty() ? judged.why() : judged.why() + "\n" + text);
-        return switch (judged.verdict()) {
-            case "holds" -> Case.passed(judged.check());
-            case "broken" -> new Case(judged.check(), problem, null);
-            case "undecided" -> new Case(judged.check(), null, problem);
-            default -> throw new IllegalArgumentException("no verdict is called " + judged.verdict());
+                new Problem(checked.verdict(), message, text.isEmpty() ? checked.why() : checked.why() + "\n" + text);
+        return switch (checked.verdict()) {
+            case "holds" -> Case.passed(checked.check());
+            case "broken" -> new Case(checked.check(), problem, null);
+            case "undecided" -> new Case(checked.check(), null, problem);
+            default -> throw new IllegalArgumentException("unknown verdict: " + checked.verdict());
         };
     }
 
@@ -116,6 +116,8 @@ final class JunitFile {
         if (!interrupted.isEmpty()) {
             return "the run was interrupted by signal " + interrupted.getFirst().signal();
         }
-        return evidence.events(Event.RunEnded.class).isEmpty() ? "the run was cut off: its journal has no end" : null;
+        return evidence.events(Event.RunEnded.class).isEmpty()
+                ? "the run did not finish: its journal is incomplete"
+                : null;
     }
 }

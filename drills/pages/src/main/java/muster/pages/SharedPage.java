@@ -25,8 +25,7 @@ public final class SharedPage {
                             "**Undecided** means that the evidence does not suffice. It is" + " never a pass.")),
                     new PageBlock.Marked(new Fact(
                             "Calls",
-                            "**Acknowledged**: the server confirmed the call. **Refused**: it was"
-                                    + " surely not applied. **Unknown**: the client got no answer in time, so a write may have been"
+                            "**Acknowledged**: the server confirmed the call. **Refused**: it was definitely not applied. **Unknown**: the client got no answer in time, so a write may have been"
                                     + " applied.")),
                     new PageBlock.Marked(new Fact(
                             "Intervals",

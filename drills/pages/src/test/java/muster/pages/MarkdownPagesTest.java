@@ -47,27 +47,23 @@ class MarkdownPagesTest {
     void runbook_containsOnlyMeasuredFigures() {
         assertThat(RunbookPage.of(Runs.leaderKill()))
                 .contains(
-                        "Without writes: 1.05 s ± 0.005 s",
-                        "Acknowledged writes lost: 0",
-                        "muster run etcd-leader-kill");
+                        "Write outage: 1.05 s ± 0.005 s", "Acknowledged writes lost: 0", "muster run etcd-leader-kill");
         assertThat(RunbookPage.of(Runs.empty()))
                 .contains(
-                        "Without writes: undecided",
-                        "Acknowledged writes lost: not known",
-                        "Longest call: not measured");
+                        "Write outage: undecided", "Acknowledged writes lost: not known", "Longest call: not measured");
     }
 
     @Test
     void runbook_saysHowTheClusterRecovered() {
         assertThat(RunbookPage.of(Runs.leaderKill()))
-                .contains("The members elected m3 by themselves: 1 election", "proved clean", "start m2");
+                .contains("The members elected m3 by themselves: 1 election", "verified as recovered", "start m2");
         assertThat(RunbookPage.of(Runs.unhealed())).contains("NOT recovered");
     }
 
     @Test
     void decisionRecord_followsTheVerdicts() {
         assertThat(DecisionRecord.of(Runs.leaderKill())).contains("All checks hold", "Good, because each of");
-        assertThat(DecisionRecord.of(Runs.lost())).contains("A check is broken", "acknowledged writes were not there");
+        assertThat(DecisionRecord.of(Runs.lost())).contains("A check is broken", "acknowledged writes were missing");
         assertThat(DecisionRecord.of(Runs.unhealed())).contains("A check is broken", "Not recovered:");
         assertThat(DecisionRecord.of(Runs.interrupted())).contains("This run is undecided");
         assertThat(DecisionRecord.of(Runs.empty()))

@@ -98,7 +98,7 @@ public final class Runs {
                 EvidenceBuilder.members(3)
                         .says("m1", "m1", 4, 0, 3_000, 50)
                         .killed(1, "m1", 1_000)
-                        .healed(1, 2_000)
+                        .recovered(1, 2_000)
                         .ended(3_000)
                         .build());
     }
@@ -111,7 +111,7 @@ public final class Runs {
                         .steadyWrites(0, 3_000, 10)
                         .killed(1, "m2", 1_000)
                         .event(1_500, new Event.Interrupted("INT"))
-                        .healed(1, 1_600)
+                        .recovered(1, 1_600)
                         .stalled(2)
                         .ended(3_000)
                         .build());
@@ -137,7 +137,7 @@ public final class Runs {
                 EvidenceBuilder.members(3)
                         .steadyWrites(0, 3_000, 10)
                         .killed(1, "m2", 1_000)
-                        .healed(1, 2_000)
+                        .recovered(1, 2_000)
                         .readBack(3_500, 1, 2, 3)
                         .stalled(2)
                         .ended(3_600)

@@ -109,9 +109,7 @@ class WebPageTest {
 
     @Test
     void runWithoutVerdicts_doesNotLookPassed() {
-        assertThat(BUSY)
-                .contains("nothing was judged", "This run judged nothing.")
-                .doesNotContain("✓");
+        assertThat(BUSY).contains("no checks", "This run had no checks.").doesNotContain("✓");
     }
 
     @Test
@@ -137,8 +135,8 @@ class WebPageTest {
     @Test
     void openFaults_areShownBeforeTheExpectations() {
         String page = text(Runs.unhealed());
-        assertThat(page).contains("Not healed.</strong> kill of m2 on n2");
-        assertThat(page.indexOf("Not healed.")).isLessThan(page.indexOf("Expectations"));
+        assertThat(page).contains("Not recovered.</strong> kill of m2 on n2");
+        assertThat(page.indexOf("Not recovered.")).isLessThan(page.indexOf("Expectations"));
     }
 
     @Test

@@ -164,6 +164,6 @@ final class ConnectionPool implements AutoCloseable {
 
     /** Describes why {@link #take} returned no connection. */
     String limit() {
-        return "all %d connections wait for an answer".formatted(most);
+        return "all %d connections are busy".formatted(most);
     }
 }

@@ -55,7 +55,7 @@ final class PostgresRunData {
                     ErrorMessage.of("run-data-exists", "the schema %s already exists", schema.name()),
                     Suggestion.of("psql -c %s", schema.drop()));
         }
-        primary("made the run's schema", until, (primary, connection) -> {
+        primary("created the run's schema", until, (primary, connection) -> {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
                 statement.execute(schema.create());

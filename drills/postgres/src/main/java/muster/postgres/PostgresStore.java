@@ -36,7 +36,7 @@ public final class PostgresStore implements Store {
     private final List<Member> members;
     private final PostgresAccess access;
     private final PostgresConnections connections;
-    private final ServerStatusQuery view;
+    private final ServerStatusQuery statusQuery;
     private final ServerMetrics metrics;
     private @Nullable PrimaryResolver primaries;
 
@@ -51,13 +51,13 @@ public final class PostgresStore implements Store {
     /**
      * @param members the servers
      * @param access the role and password to connect with
-     * @param keeping settings that the servers do not report
+     * @param retention settings that the servers do not report
      */
-    public PostgresStore(List<Member> members, PostgresAccess access, RetentionSettings keeping) {
+    public PostgresStore(List<Member> members, PostgresAccess access, RetentionSettings retention) {
         this.members = List.copyOf(members);
         this.access = access;
         this.connections = new PostgresConnections(access);
-        this.view = new ServerStatusQuery(this.members, connections, keeping);
+        this.statusQuery = new ServerStatusQuery(this.members, connections, retention);
         this.metrics = new ServerMetrics(connections);
     }
 
@@ -74,17 +74,16 @@ public final class PostgresStore implements Store {
     @Override
     public List<String> instrument() {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "workload: pgjdbc, at most %d writes and %d reads under way at once for each client and server, no retries"
-                        .formatted(PostgresClient.MOST_WRITES, PostgresClient.MOST_READS));
+        lines.add("workload: pgjdbc, at most %d writes and %d reads in flight for each client and server, no retries"
+                .formatted(PostgresClient.MOST_WRITES, PostgresClient.MOST_READS));
         lines.addAll(PrimaryResolver.instrument());
         lines.addAll(PostgresConnections.instrument());
         lines.add("no primary, no connection, or all busy for %d s: the call is not sent and is counted as refused"
                 .formatted(PostgresClient.WAIT_LIMIT.toSeconds()));
-        lines.add("call: the connection is given up after %d s of silence; the workload stops waiting earlier"
+        lines.add("call: the connection times out after %d s without data; the workload stops waiting earlier"
                 .formatted(PostgresClient.SILENCE.toSeconds()));
-        lines.add("view: IDENTIFY_SYSTEM and one statement on a kept connection to a WAL sender of each server; asked"
-                + " once more where it broke");
+        lines.add(
+                "status: IDENTIFY_SYSTEM and one statement on a persistent replication connection to each server; repeated once if the connection broke");
         return List.copyOf(lines);
     }
 
@@ -103,7 +102,7 @@ public final class PostgresStore implements Store {
 
     @Override
     public StatusSample inspect(Member member, long zeroNanos, Duration deadline) throws InterruptedException {
-        return view.inspect(member, zeroNanos, deadline);
+        return statusQuery.inspect(member, zeroNanos, deadline);
     }
 
     /**
@@ -126,13 +125,13 @@ public final class PostgresStore implements Store {
     @Override
     public Outcome serve(Member member, Duration deadline) throws InterruptedException {
         long until = System.nanoTime() + deadline.toNanos();
-        Outcome first = view.read(member, false, deadline);
+        Outcome first = statusQuery.read(member, false, deadline);
         for (Member other : members) {
             Duration left = Duration.ofNanos(until - System.nanoTime());
             if (first.acknowledged() || !left.isPositive()) {
                 return first;
             }
-            if (!other.equals(member) && view.read(other, false, left) instanceof Outcome.Acked served) {
+            if (!other.equals(member) && statusQuery.read(other, false, left) instanceof Outcome.Acked served) {
                 return served;
             }
         }
@@ -141,7 +140,7 @@ public final class PostgresStore implements Store {
 
     @Override
     public Outcome serveLocally(Member member, Duration deadline) throws InterruptedException {
-        return view.read(member, true, deadline);
+        return statusQuery.read(member, true, deadline);
     }
 
     /**
@@ -195,7 +194,7 @@ public final class PostgresStore implements Store {
                 primaries.close();
             }
         }
-        view.close();
+        statusQuery.close();
         metrics.close();
     }
 }

@@ -209,9 +209,8 @@ final class PrimaryResolver implements AutoCloseable {
     /** Describes how clients find the primary, one fact per line. */
     static List<String> instrument() {
         return List.of(
-                "primary: each client uses its own server while that is a primary, otherwise the first other primary"
-                        + " primary in order",
-                "primary: every server is asked each %d ms whether it is in recovery; one that does not answer for %d ms is skipped if another is a primary"
+                "primary: each client uses its own server while that is a primary, otherwise the first other primary",
+                "primary: the recovery state of every server is polled every %d ms; one that does not answer for %d ms is skipped if another is a primary"
                         .formatted(PERIOD.toMillis(), SILENCE.toMillis()));
     }
 }

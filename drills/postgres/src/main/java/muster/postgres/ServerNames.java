@@ -12,11 +12,11 @@ public final class ServerNames {
 
     /**
      * @param members the servers of a site
-     * @param keeping has the addresses that the servers use among each other
+     * @param retention has the addresses that the servers use among each other
      */
-    public ServerNames(List<Member> members, RetentionSettings keeping) {
+    public ServerNames(List<Member> members, RetentionSettings retention) {
         this.members = List.copyOf(members);
-        this.addresses = keeping.addresses();
+        this.addresses = retention.addresses();
     }
 
     /**

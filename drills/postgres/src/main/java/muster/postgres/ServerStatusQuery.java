@@ -54,11 +54,11 @@ final class ServerStatusQuery implements AutoCloseable {
     /** The server that last reported itself as the primary of each timeline. A timeline has only one primary. */
     private final Map<Long, String> primaries = new ConcurrentHashMap<>();
 
-    ServerStatusQuery(List<Member> members, PostgresConnections connections, RetentionSettings keeping) {
+    ServerStatusQuery(List<Member> members, PostgresConnections connections, RetentionSettings retention) {
         this.connections = new StatusConnections(
                 (server, silence) -> connections.openReplication(server, PostgresConnections.Purpose.POLL, silence));
-        this.names = new ServerNames(members, keeping);
-        this.service = keeping.service();
+        this.names = new ServerNames(members, retention);
+        this.service = retention.service();
     }
 
     /** Queries the status of one server. */
@@ -118,7 +118,7 @@ final class ServerStatusQuery implements AutoCloseable {
                         version(row.getString(9)),
                         size,
                         row.getInt(4),
-                        row.getBoolean(5) ? List.of("replay of the log is paused") : List.of());
+                        row.getBoolean(5) ? List.of("WAL replay is paused") : List.of());
             }
         }
     }

@@ -52,31 +52,31 @@ final class StatusConnections implements AutoCloseable {
      * @throws SQLException if the server does not answer
      */
     <T> T ask(Member member, Duration deadline, Query<T> query) throws SQLException, InterruptedException {
-        CachedConnection kept = servers.computeIfAbsent(member, key -> new CachedConnection());
-        if (!kept.turn.tryLock(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
+        CachedConnection cached = servers.computeIfAbsent(member, key -> new CachedConnection());
+        if (!cached.turn.tryLock(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new SQLException("the previous query has not returned", "08006", new SocketTimeoutException());
         }
         try {
-            boolean fresh = kept.connection == null;
+            boolean fresh = cached.connection == null;
             try {
-                return once(kept, member, deadline, query);
+                return once(cached, member, deadline, query);
             } catch (SQLException e) {
                 boolean again = WRONG_STATE.equals(e.getSQLState()) || (!fresh && !PostgresOutcomes.silent(e));
                 if (!again) {
                     throw e;
                 }
-                return once(kept, member, deadline, query);
+                return once(cached, member, deadline, query);
             }
         } finally {
-            kept.turn.unlock();
+            cached.turn.unlock();
         }
     }
 
-    private <T> T once(CachedConnection kept, Member member, Duration deadline, Query<T> query) throws SQLException {
-        Connection connection = kept.connection;
+    private <T> T once(CachedConnection cached, Member member, Duration deadline, Query<T> query) throws SQLException {
+        Connection connection = cached.connection;
         if (connection == null) {
             connection = opener.open(member.client(), deadline);
-            kept.connection = connection;
+            cached.connection = connection;
         }
         boolean answered = false;
         try {
@@ -86,7 +86,7 @@ final class StatusConnections implements AutoCloseable {
             return answer;
         } finally {
             if (!answered) {
-                kept.connection = null;
+                cached.connection = null;
                 PostgresConnections.abandon(connection);
             }
         }
@@ -94,8 +94,8 @@ final class StatusConnections implements AutoCloseable {
 
     @Override
     public void close() {
-        for (CachedConnection kept : servers.values()) {
-            Connection connection = kept.connection;
+        for (CachedConnection cached : servers.values()) {
+            Connection connection = cached.connection;
             if (connection != null) {
                 PostgresConnections.abandon(connection);
             }

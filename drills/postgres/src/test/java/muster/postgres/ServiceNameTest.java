@@ -26,8 +26,8 @@ class ServiceNameTest {
                             member.node(),
                             URI.create(member.client().toString().replace("127.0.0.1", "localhost"))))
                     .toList();
-            RetentionSettings keeping = new RetentionSettings(Map.of(), "127.0.0.1", "another server");
-            try (PostgresStore store = new PostgresStore(members, PostgresAccess.lab(), keeping)) {
+            RetentionSettings retention = new RetentionSettings(Map.of(), "127.0.0.1", "another server");
+            try (PostgresStore store = new PostgresStore(members, PostgresAccess.lab(), retention)) {
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(30))
                         .untilAsserted(() -> assertThat(leader(store, members.getLast()))

@@ -255,7 +255,7 @@ public final class HostCluster implements RegisteredSite {
                 throw new UserException(
                         ErrorMessage.of(
                                 "wrong-process",
-                                "%s: %s. A drill would break the wrong process",
+                                "%s: %s. A drill would hit the wrong process",
                                 server.node(),
                                 mistaken),
                         Suggestion.of(
@@ -266,7 +266,7 @@ public final class HostCluster implements RegisteredSite {
                 throw new UserException(
                         ErrorMessage.of(
                                 "wrong-process",
-                                "%s: %s.service is %s. A drill would break the wrong process",
+                                "%s: %s.service is %s. A drill would hit the wrong process",
                                 server.node(),
                                 hosts.etcdUnit(),
                                 survey.state()),

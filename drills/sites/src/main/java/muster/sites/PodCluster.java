@@ -60,9 +60,10 @@ public final class PodCluster {
 
     /** Opens a healthy cluster for a drill: Muster's own, or one whose manager supports the drill. */
     OpenCluster fit(PodSet set, Drill drill, FaultPolicy policy) throws InterruptedException {
-        Optional<ManagedCluster> kept = search.managed(set);
-        if (kept.isPresent()) {
-            return new ManagedPostgres(cluster, nodeAccess, search.api(), environment).fit(kept.get(), drill, policy);
+        Optional<ManagedCluster> managed = search.managed(set);
+        if (managed.isPresent()) {
+            return new ManagedPostgres(cluster, nodeAccess, search.api(), environment)
+                    .fit(managed.get(), drill, policy);
         }
         PostgresAccess access = enter(set);
         PodExec podExec = new PodExec(nodeAccess);
@@ -98,9 +99,9 @@ public final class PodCluster {
 
     /** Opens a cluster in any state and with any manager, for commands that inject no fault. */
     OpenCluster inspect(PodSet set) throws InterruptedException {
-        Optional<ManagedCluster> kept = search.managed(set);
-        return kept.isPresent()
-                ? new ManagedPostgres(cluster, nodeAccess, search.api(), environment).inspect(kept.get())
+        Optional<ManagedCluster> managed = search.managed(set);
+        return managed.isPresent()
+                ? new ManagedPostgres(cluster, nodeAccess, search.api(), environment).inspect(managed.get())
                 : reach(set).cluster();
     }
 

@@ -116,7 +116,7 @@ class ManagedPostgresTest {
         }
     }
 
-    private void refused(ManagedCluster kept, Drill drill, String why, String next) {
+    private void refused(ManagedCluster managed, Drill drill, String why, String next) {
         ManagedPostgres cluster = new ManagedPostgres(
                 new PodSite.PodPlace(
                         new ServerSite.Identity("home", "cluster", List.of("n1", "n2")),
@@ -125,7 +125,7 @@ class ManagedPostgresTest {
                 new RefusingAccess(),
                 new ApiServers(nobodys(), List.of()),
                 Map.of());
-        assertThatThrownBy(() -> cluster.fit(kept, drill, FaultPolicy.inspecting()))
+        assertThatThrownBy(() -> cluster.fit(managed, drill, FaultPolicy.inspecting()))
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.remedy()).contains(next))

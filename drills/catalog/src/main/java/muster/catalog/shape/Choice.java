@@ -8,29 +8,29 @@ import muster.catalog.yaml.YamlNode;
 import muster.catalog.yaml.YamlProblems;
 
 /**
- * One of several words. Some of them have a value.
+ * One of several keywords. Some of them have a value.
  *
  * @param noun what the choice is about: "fault"
- * @param words the permitted words
- * @param never words that a user may expect here but that are not permitted, each with the reason
- * @param otherwise an alternative format for the value; empty if only the words are permitted
+ * @param keywords the permitted keywords
+ * @param rejected keywords that a user may expect here but that are not permitted, each with the reason
+ * @param otherwise an alternative format for the value; empty if only the keywords are permitted
  */
 public record Choice<T>(
-        String noun, List<ChoiceWord<T>> words, Map<String, String> never, Optional<FormattedShape<T>> otherwise)
+        String noun, List<Keyword<T>> keywords, Map<String, String> rejected, Optional<FormattedShape<T>> otherwise)
         implements ValueShape<T> {
 
     public Choice {
-        words = List.copyOf(words);
-        never = Map.copyOf(never);
+        keywords = List.copyOf(keywords);
+        rejected = Map.copyOf(rejected);
     }
 
-    /** Creates a choice that permits only the given words. */
-    public Choice(String noun, List<ChoiceWord<T>> words) {
-        this(noun, words, Map.of(), Optional.empty());
+    /** Creates a choice that permits only the given keywords. */
+    public Choice(String noun, List<Keyword<T>> keywords) {
+        this(noun, keywords, Map.of(), Optional.empty());
     }
 
     private List<String> names() {
-        return words.stream().map(ChoiceWord::word).toList();
+        return keywords.stream().map(Keyword::name).toList();
     }
 
     @Override
@@ -46,7 +46,7 @@ public record Choice<T>(
         }
         if (node instanceof YamlNode.Mapping mapping
                 && mapping.entries().size() == 1
-                && words.stream().anyMatch(word -> word instanceof ChoiceWord.WithValue)) {
+                && keywords.stream().anyMatch(keyword -> keyword instanceof Keyword.WithValue)) {
             return withValue(mapping.entries().getFirst(), problems);
         }
         return ValueShape.mismatch(node, subject, expected(), problems);
@@ -54,7 +54,7 @@ public record Choice<T>(
 
     private Optional<T> readScalar(YamlNode.Scalar scalar, String subject, YamlProblems problems) {
         Optional<T> other = otherwise.flatMap(written -> written.value(scalar.text()));
-        Optional<ChoiceWord<T>> known = known(scalar.text());
+        Optional<Keyword<T>> known = known(scalar.text());
         if (known.isEmpty() && other.isPresent()) {
             return other;
         }
@@ -63,54 +63,54 @@ public record Choice<T>(
             return Optional.empty();
         }
         return switch (known.get()) {
-            case ChoiceWord.WithoutValue<T> bare -> Optional.of(bare.value());
-            case ChoiceWord.WithValue<?, T> valued -> {
+            case Keyword.WithoutValue<T> plain -> Optional.of(plain.value());
+            case Keyword.WithValue<?, T> withValue -> {
                 problems.add(
-                        scalar.place(),
+                        scalar.position(),
                         "%s needs a value: %s"
-                                .formatted(valued.word(), valued.shape().expected()));
+                                .formatted(withValue.name(), withValue.shape().expected()));
                 yield Optional.empty();
             }
         };
     }
 
     private Optional<T> withValue(YamlNode.Entry entry, YamlProblems problems) {
-        Optional<ChoiceWord<T>> known = known(entry.word());
+        Optional<Keyword<T>> known = known(entry.key());
         if (known.isEmpty()) {
-            refuse(entry.word(), new YamlNode.Scalar(entry.place(), entry.word(), YamlNode.Kind.TEXT), noun, problems);
+            refuse(entry.key(), new YamlNode.Scalar(entry.position(), entry.key(), YamlNode.Kind.TEXT), noun, problems);
             return Optional.empty();
         }
         return switch (known.get()) {
-            case ChoiceWord.WithoutValue<T> bare -> {
-                problems.add(entry.place(), "%s takes no value: write the word alone".formatted(bare.word()));
+            case Keyword.WithoutValue<T> plain -> {
+                problems.add(entry.position(), "%s takes no value: write only its name".formatted(plain.name()));
                 yield Optional.empty();
             }
-            case ChoiceWord.WithValue<?, T> valued -> meaning(valued, entry, problems);
+            case Keyword.WithValue<?, T> withValue -> meaning(withValue, entry, problems);
         };
     }
 
     private static <S, T> Optional<T> meaning(
-            ChoiceWord.WithValue<S, T> valued, YamlNode.Entry entry, YamlProblems problems) {
-        return valued.shape().read(entry.value(), valued.word(), problems).map(valued.meaning());
+            Keyword.WithValue<S, T> withValue, YamlNode.Entry entry, YamlProblems problems) {
+        return withValue.shape().read(entry.value(), withValue.name(), problems).map(withValue.meaning());
     }
 
-    private Optional<ChoiceWord<T>> known(String text) {
-        return words.stream().filter(word -> word.word().equals(text)).findFirst();
+    private Optional<Keyword<T>> known(String text) {
+        return keywords.stream().filter(keyword -> keyword.name().equals(text)).findFirst();
     }
 
     private void refuse(String text, YamlNode.Scalar node, String subject, YamlProblems problems) {
-        String reason = never.get(text);
+        String reason = rejected.get(text);
         if (reason != null) {
-            problems.add(node.place(), reason);
+            problems.add(node.position(), reason);
             return;
         }
         Optional<String> near = SpellingSuggestion.to(text, names());
         if (near.isEmpty() && otherwise.isPresent()) {
-            problems.add(node.place(), "%s must be %s; found %s".formatted(subject, expected(), node.describe()));
+            problems.add(node.position(), "%s must be %s; found %s".formatted(subject, expected(), node.describe()));
             return;
         }
         problems.add(
-                node.place(),
+                node.position(),
                 "unknown %s %s; %s".formatted(noun, QuotedText.of(text), SpellingSuggestion.hint(near, names())));
     }
 }

@@ -5,16 +5,16 @@ import java.util.Optional;
 /**
  * A field of a mapping.
  *
- * @param word the name of the field
+ * @param name the name of the field
  * @param doc its meaning in one sentence
  * @param shape the shape of its value
  * @param ifAbsent the default value; empty if the field is required
  */
-public record Field<T>(String word, String doc, ValueShape<T> shape, Optional<T> ifAbsent) {
+public record Field<T>(String name, String doc, ValueShape<T> shape, Optional<T> ifAbsent) {
 
     /** Creates a required field. */
-    public Field(String word, String doc, ValueShape<T> shape) {
-        this(word, doc, shape, Optional.empty());
+    public Field(String name, String doc, ValueShape<T> shape) {
+        this(name, doc, shape, Optional.empty());
     }
 
     /** Returns whether the field is required. */

@@ -27,12 +27,12 @@ public final class FieldValues {
     /** Returns the value of a field. */
     @SuppressWarnings("unchecked") // Fields stores only values that the field's own shape has read.
     public <T> T get(Field<T> field) {
-        return (T) Objects.requireNonNull(values.get(field.word()), field.word());
+        return (T) Objects.requireNonNull(values.get(field.name()), field.name());
     }
 
     /** Returns the position of a field's value, or that of the mapping if the field is missing. */
-    public YamlPosition place(Field<?> field) {
-        return mapping.value(field.word()).map(YamlNode::place).orElse(mapping.place());
+    public YamlPosition position(Field<?> field) {
+        return mapping.value(field.name()).map(YamlNode::position).orElse(mapping.position());
     }
 
     /** Reports a value that conflicts with the others. */

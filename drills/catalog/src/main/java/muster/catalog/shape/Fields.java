@@ -25,13 +25,13 @@ public record Fields<T>(List<Field<?>> fields, Function<FieldValues, Optional<T>
     }
 
     /** Returns the names of the fields. */
-    private List<String> describe() {
-        return fields.stream().map(Field::word).toList();
+    private List<String> names() {
+        return fields.stream().map(Field::name).toList();
     }
 
     @Override
     public String expected() {
-        return describe().stream().map(word -> word + ": …").collect(Collectors.joining(", ", "{", "}"));
+        return names().stream().map(name -> name + ": …").collect(Collectors.joining(", ", "{", "}"));
     }
 
     @Override
@@ -40,10 +40,10 @@ public record Fields<T>(List<Field<?>> fields, Function<FieldValues, Optional<T>
             return ValueShape.mismatch(node, subject, expected(), problems);
         }
         int before = problems.count();
-        Set<String> meant = refuseUnknown(mapping, problems);
+        Set<String> misspelt = refuseUnknown(mapping, problems);
         Map<String, Object> values = new HashMap<>();
         for (Field<?> field : fields) {
-            value(field, mapping, meant, problems).ifPresent(value -> values.put(field.word(), value));
+            value(field, mapping, misspelt, problems).ifPresent(value -> values.put(field.name(), value));
         }
         if (problems.count() > before || values.size() < fields.size()) {
             return Optional.empty();
@@ -56,36 +56,35 @@ public record Fields<T>(List<Field<?>> fields, Function<FieldValues, Optional<T>
      * missing too.
      */
     private Set<String> refuseUnknown(YamlNode.Mapping mapping, YamlProblems problems) {
-        Set<String> meant = new HashSet<>();
+        Set<String> misspelt = new HashSet<>();
         for (YamlNode.Entry entry : mapping.entries()) {
-            if (describe().contains(entry.word())) {
+            if (names().contains(entry.key())) {
                 continue;
             }
-            List<String> free = describe().stream()
-                    .filter(word -> mapping.value(word).isEmpty())
+            List<String> free = names().stream()
+                    .filter(name -> mapping.value(name).isEmpty())
                     .toList();
-            Optional<String> near = SpellingSuggestion.to(entry.word(), free);
-            near.ifPresent(meant::add);
+            Optional<String> near = SpellingSuggestion.to(entry.key(), free);
+            near.ifPresent(misspelt::add);
             problems.add(
-                    entry.place(),
-                    "unknown word %s; %s"
-                            .formatted(QuotedText.of(entry.word()), SpellingSuggestion.hint(near, describe())));
+                    entry.position(),
+                    "unknown key %s; %s".formatted(QuotedText.of(entry.key()), SpellingSuggestion.hint(near, names())));
         }
-        return meant;
+        return misspelt;
     }
 
     private static <F> Optional<F> value(
-            Field<F> field, YamlNode.Mapping mapping, Set<String> meant, YamlProblems problems) {
-        Optional<YamlNode> node = mapping.value(field.word());
+            Field<F> field, YamlNode.Mapping mapping, Set<String> misspelt, YamlProblems problems) {
+        Optional<YamlNode> node = mapping.value(field.name());
         if (node.isPresent()) {
-            return field.shape().read(node.get(), field.word(), problems);
+            return field.shape().read(node.get(), field.name(), problems);
         }
-        if (field.required() && !meant.contains(field.word())) {
+        if (field.required() && !misspelt.contains(field.name())) {
             problems.add(
-                    mapping.place(),
-                    "the word %s is missing; it takes %s"
+                    mapping.position(),
+                    "the key %s is missing; expected %s"
                             .formatted(
-                                    QuotedText.of(field.word()), field.shape().expected()));
+                                    QuotedText.of(field.name()), field.shape().expected()));
         }
         return field.ifAbsent();
     }

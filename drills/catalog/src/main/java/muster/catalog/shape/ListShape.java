@@ -10,9 +10,9 @@ import muster.catalog.yaml.YamlProblems;
  * A list with at least one element.
  *
  * @param noun the name of an element: "step"
- * @param row the shape of an element
+ * @param item the shape of an element
  */
-public record ListShape<T>(String noun, ValueShape<T> row) implements ValueShape<List<LocatedValue<T>>> {
+public record ListShape<T>(String noun, ValueShape<T> item) implements ValueShape<List<LocatedValue<T>>> {
 
     @Override
     public String expected() {
@@ -21,16 +21,16 @@ public record ListShape<T>(String noun, ValueShape<T> row) implements ValueShape
 
     @Override
     public Optional<List<LocatedValue<T>>> read(YamlNode node, String subject, YamlProblems problems) {
-        if (!(node instanceof YamlNode.Rows found) || found.rows().isEmpty()) {
-            return node instanceof YamlNode.Rows
+        if (!(node instanceof YamlNode.Sequence found) || found.items().isEmpty()) {
+            return node instanceof YamlNode.Sequence
                     ? ValueShape.mismatch(node, subject, expected() + ", each after a dash", problems)
                     : ValueShape.mismatch(node, subject, expected(), problems);
         }
         List<LocatedValue<T>> values = new ArrayList<>();
-        for (YamlNode each : found.rows()) {
-            row.read(each, "a " + noun, problems)
-                    .ifPresent(value -> values.add(new LocatedValue<>(each.place(), value)));
+        for (YamlNode each : found.items()) {
+            item.read(each, "a " + noun, problems)
+                    .ifPresent(value -> values.add(new LocatedValue<>(each.position(), value)));
         }
-        return values.size() == found.rows().size() ? Optional.of(List.copyOf(values)) : Optional.empty();
+        return values.size() == found.items().size() ? Optional.of(List.copyOf(values)) : Optional.empty();
     }
 }

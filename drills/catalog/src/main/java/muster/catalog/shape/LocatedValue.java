@@ -3,4 +3,4 @@ package muster.catalog.shape;
 import muster.catalog.yaml.YamlPosition;
 
 /** A value and its position in the file. */
-public record LocatedValue<T>(YamlPosition place, T value) {}
+public record LocatedValue<T>(YamlPosition position, T value) {}

@@ -32,11 +32,11 @@ public record ProseShape(int most, boolean oneLine) implements ValueShape<String
         if (!(node instanceof YamlNode.Scalar scalar)) {
             return ValueShape.mismatch(node, subject, expected(), problems);
         }
-        if (scalar.kind() != YamlNode.Kind.TEXT && scalar.kind() != YamlNode.Kind.NOTHING) {
+        if (scalar.kind() != YamlNode.Kind.TEXT && scalar.kind() != YamlNode.Kind.NULL) {
             return ValueShape.mismatch(node, subject, expected() + " (put it in quotes)", problems);
         }
         int length = scalar.text().codePointCount(0, scalar.text().length());
-        if (scalar.kind() == YamlNode.Kind.NOTHING
+        if (scalar.kind() == YamlNode.Kind.NULL
                 || length > most
                 || !pattern().matcher(scalar.text()).find()) {
             return ValueShape.mismatch(node, subject, expected(), problems);

@@ -22,7 +22,7 @@ public sealed interface ValueShape<T>
     /**
      * Reads a node.
      *
-     * @param subject the name of the node for messages, which is the word that precedes it
+     * @param subject the name of the node for messages, which is the key that precedes it
      * @param problems receives the problems of the node
      * @return the value; empty if, and only if, a problem was reported
      */
@@ -31,7 +31,7 @@ public sealed interface ValueShape<T>
     /** Reports that a node does not have the permitted content. */
     static <T> Optional<T> mismatch(YamlNode node, String subject, String expected, YamlProblems problems) {
         if (!(node instanceof YamlNode.Refused)) {
-            problems.add(node.place(), "%s must be %s; found %s".formatted(subject, expected, node.describe()));
+            problems.add(node.position(), "%s must be %s; found %s".formatted(subject, expected, node.describe()));
         }
         return Optional.empty();
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 public sealed interface YamlNode {
 
     /** Returns the position of its start. */
-    YamlPosition place();
+    YamlPosition position();
 
     /** Describes the node for a message, such as {@code the text "many"}. */
     String describe();
@@ -19,11 +19,11 @@ public sealed interface YamlNode {
         /** An integer. */
         INTEGER,
         /** A floating-point number, including infinity and NaN. */
-        FRACTION,
+        FLOAT,
         /** A boolean. */
-        TRUTH,
+        BOOLEAN,
         /** An empty value or {@code null}. */
-        NOTHING
+        NULL
     }
 
     /**
@@ -31,22 +31,22 @@ public sealed interface YamlNode {
      *
      * @param text the text of the value, without quotes
      */
-    record Scalar(YamlPosition place, String text, Kind kind) implements YamlNode {
+    record Scalar(YamlPosition position, String text, Kind kind) implements YamlNode {
         @Override
         public String describe() {
             return switch (kind) {
                 case TEXT -> "the text " + QuotedText.of(text);
-                case INTEGER, FRACTION -> "the number " + QuotedText.of(text);
-                case TRUTH -> "the boolean " + QuotedText.of(text);
-                case NOTHING -> "nothing";
+                case INTEGER, FLOAT -> "the number " + QuotedText.of(text);
+                case BOOLEAN -> "the boolean " + QuotedText.of(text);
+                case NULL -> "nothing";
             };
         }
     }
 
     /** A list. */
-    record Rows(YamlPosition place, List<YamlNode> rows) implements YamlNode {
-        public Rows {
-            rows = List.copyOf(rows);
+    record Sequence(YamlPosition position, List<YamlNode> items) implements YamlNode {
+        public Sequence {
+            items = List.copyOf(items);
         }
 
         @Override
@@ -56,37 +56,37 @@ public sealed interface YamlNode {
     }
 
     /** A mapping. The entries are in the order of the file, and their keys are unique. */
-    record Mapping(YamlPosition place, List<Entry> entries) implements YamlNode {
+    record Mapping(YamlPosition position, List<Entry> entries) implements YamlNode {
         public Mapping {
             entries = List.copyOf(entries);
         }
 
         /** Returns the value of a key. */
-        public Optional<YamlNode> value(String word) {
+        public Optional<YamlNode> value(String key) {
             return entries.stream()
-                    .filter(entry -> entry.word().equals(word))
+                    .filter(entry -> entry.key().equals(key))
                     .map(Entry::value)
                     .findFirst();
         }
 
         @Override
         public String describe() {
-            return "words with values";
+            return "a mapping";
         }
     }
 
     /** A node that is valid YAML but not permitted in a drill. The problem has already been reported. */
-    record Refused(YamlPosition place) implements YamlNode {
+    record Refused(YamlPosition position) implements YamlNode {
         @Override
         public String describe() {
-            return "something that was refused";
+            return "an invalid value";
         }
     }
 
     /**
      * A key and its value.
      *
-     * @param place the position of the key
+     * @param position the position of the key
      */
-    record Entry(YamlPosition place, String word, YamlNode value) {}
+    record Entry(YamlPosition position, String key, YamlNode value) {}
 }

@@ -21,6 +21,8 @@ public final class YamlProblems {
 
     /** Returns all problems, in the order of their positions. */
     public List<YamlProblem> inOrder() {
-        return found.stream().sorted(Comparator.comparing(YamlProblem::place)).toList();
+        return found.stream()
+                .sorted(Comparator.comparing(YamlProblem::position))
+                .toList();
     }
 }

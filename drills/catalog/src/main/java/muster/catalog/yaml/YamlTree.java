@@ -56,7 +56,7 @@ public final class YamlTree {
         } catch (MarkedYamlEngineException e) {
             YamlPosition position = e.getProblemMark()
                     .or(e::getContextMark)
-                    .map(YamlTree::place)
+                    .map(YamlTree::position)
                     .orElse(YamlPosition.START);
             problems.add(position, "this is not YAML: " + QuotedText.line(e.getProblem(), MESSAGE_LIMIT));
         } catch (ReaderException e) {
@@ -71,31 +71,31 @@ public final class YamlTree {
         next();
         Event first = next();
         if (!(first instanceof DocumentStartEvent start)) {
-            problems.add(place(first), "the file is empty");
+            problems.add(position(first), "the file is empty");
             return Optional.empty();
         }
         if (start.getSpecVersion().isPresent() || !start.getTags().isEmpty()) {
-            problems.add(place(start), "directives (%YAML, %TAG) are not part of a drill: remove the line");
+            problems.add(position(start), "directives (%YAML, %TAG) are not supported: remove the line");
         }
         YamlNode root = node(next(), 0);
         next();
         Event after = next();
         if (after.getEventId() != Event.ID.StreamEnd) {
-            problems.add(place(after), "a file holds one drill: move this second document to a file of its own");
+            problems.add(position(after), "a file holds one drill: move this second document to a file of its own");
             return Optional.empty();
         }
         return Optional.of(root);
     }
 
     private YamlNode node(Event event, int depth) {
-        YamlPosition position = place(event);
+        YamlPosition position = position(event);
         if (depth > DEPTH_LIMIT) {
             problems.add(position, "nested deeper than %d levels".formatted(DEPTH_LIMIT));
             skip(event);
             return new YamlNode.Refused(position);
         }
         if (event instanceof AliasEvent alias) {
-            problems.add(position, "aliases (*%s) are not part of a drill: write the value out".formatted(name(alias)));
+            problems.add(position, "aliases (*%s) are not supported: repeat the value".formatted(name(alias)));
             return new YamlNode.Refused(position);
         }
         if (event instanceof NodeEvent decorated) {
@@ -103,7 +103,7 @@ public final class YamlTree {
         }
         return switch (event.getEventId()) {
             case Scalar -> scalar((ScalarEvent) event, position);
-            case SequenceStart -> rows(position, depth);
+            case SequenceStart -> sequence(position, depth);
             case MappingStart -> mapping(position, depth);
             case Alias, Comment, DocumentEnd, DocumentStart, MappingEnd, SequenceEnd, StreamEnd, StreamStart ->
                 throw new IllegalStateException("no node begins with " + event.getEventId());
@@ -112,7 +112,7 @@ public final class YamlTree {
 
     private void refuseDecoration(NodeEvent event, YamlPosition position) {
         if (event.getAnchor().isPresent()) {
-            problems.add(position, "anchors (&%s) are not part of a drill: remove it".formatted(name(event)));
+            problems.add(position, "anchors (&%s) are not supported: remove it".formatted(name(event)));
         }
         Optional<String> tag = switch (event) {
             case ScalarEvent scalar -> scalar.getTag();
@@ -120,7 +120,7 @@ public final class YamlTree {
             default -> Optional.empty();
         };
         tag.ifPresent(found ->
-                problems.add(position, "tags (%s) are not part of a drill: remove it".formatted(QuotedText.of(found))));
+                problems.add(position, "tags (%s) are not supported: remove it".formatted(QuotedText.of(found))));
     }
 
     private static YamlNode scalar(ScalarEvent event, YamlPosition position) {
@@ -128,12 +128,12 @@ public final class YamlTree {
                 position, event.getValue(), event.isPlain() ? CoreSchema.kind(event.getValue()) : YamlNode.Kind.TEXT);
     }
 
-    private YamlNode rows(YamlPosition position, int depth) {
-        List<YamlNode> rows = new ArrayList<>();
+    private YamlNode sequence(YamlPosition position, int depth) {
+        List<YamlNode> items = new ArrayList<>();
         for (Event event = next(); event.getEventId() != Event.ID.SequenceEnd; event = next()) {
-            rows.add(node(event, depth + 1));
+            items.add(node(event, depth + 1));
         }
-        return new YamlNode.Rows(position, rows);
+        return new YamlNode.Sequence(position, items);
     }
 
     private YamlNode mapping(YamlPosition position, int depth) {
@@ -141,28 +141,28 @@ public final class YamlTree {
         for (Event event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
             YamlNode key = node(event, depth + 1);
             YamlNode value = node(next(), depth + 1);
-            id(key).ifPresent(word -> {
-                YamlNode.Entry first = entries.putIfAbsent(word, new YamlNode.Entry(key.place(), word, value));
+            keyName(key).ifPresent(name -> {
+                YamlNode.Entry first = entries.putIfAbsent(name, new YamlNode.Entry(key.position(), name, value));
                 if (first != null) {
                     problems.add(
-                            key.place(),
-                            "duplicate word %s; the first is at %s".formatted(QuotedText.of(word), first.place()));
+                            key.position(),
+                            "duplicate key %s; the first is at %s".formatted(QuotedText.of(name), first.position()));
                 }
             });
         }
         return new YamlNode.Mapping(position, List.copyOf(entries.values()));
     }
 
-    private Optional<String> id(YamlNode key) {
+    private Optional<String> keyName(YamlNode key) {
         if (key instanceof YamlNode.Refused) {
             return Optional.empty();
         }
         if (!(key instanceof YamlNode.Scalar scalar) || scalar.kind() != YamlNode.Kind.TEXT) {
-            problems.add(key.place(), "a word must precede the colon; found " + key.describe());
+            problems.add(key.position(), "a key must precede the colon; found " + key.describe());
             return Optional.empty();
         }
         if (scalar.text().equals("<<")) {
-            problems.add(key.place(), "merge keys (<<) are not part of a drill: write the words out");
+            problems.add(key.position(), "merge keys (<<) are not supported: repeat the keys");
             return Optional.empty();
         }
         return Optional.of(scalar.text());
@@ -209,11 +209,11 @@ public final class YamlTree {
                 .orElse("");
     }
 
-    private static YamlPosition place(Event event) {
-        return event.getStartMark().map(YamlTree::place).orElse(YamlPosition.START);
+    private static YamlPosition position(Event event) {
+        return event.getStartMark().map(YamlTree::position).orElse(YamlPosition.START);
     }
 
-    private static YamlPosition place(Mark grade) {
+    private static YamlPosition position(Mark grade) {
         return new YamlPosition(grade.getLine() + 1, grade.getColumn() + 1);
     }
 }

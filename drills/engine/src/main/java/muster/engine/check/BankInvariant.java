@@ -35,7 +35,7 @@ public record BankInvariant() implements Check {
 
     @Override
     public String allows() {
-        return "the same sum in every snapshot";
+        return "the same total in every snapshot";
     }
 
     @Override
@@ -72,13 +72,13 @@ public record BankInvariant() implements Check {
         long moved = calls.where(index -> calls.kind(index) == Operation.Kind.TRANSFER && calls.wrote(index))
                 .size();
         if (moved == 0) {
-            return new Verdict.Undecided(measured, "No transfer was acknowledged, so that no sum could go wrong.");
+            return new Verdict.Undecided(measured, "No transfer was acknowledged, so the total was not tested.");
         }
         return IncompleteRun.judged(
                 evidence,
                 new Verdict.Holds(
                         measured,
-                        "The sum was the same in %s, over %s."
+                        "The total was the same in %s, over %s."
                                 .formatted(
                                         Quantities.count(snapshots.size(), "snapshot"),
                                         Quantities.count(moved, "acknowledged transfer"))));
@@ -89,7 +89,7 @@ public record BankInvariant() implements Check {
         OperationList snapshots = snapshots(evidence);
         TreeMap<String, long[]> byMember = new TreeMap<>();
         for (int index = 0; index < snapshots.size(); index++) {
-            String from = snapshots.kind(index).local() ? snapshots.endpoint(index) : "through the store's order";
+            String from = snapshots.kind(index).local() ? snapshots.endpoint(index) : "linearizable";
             long[] counted = byMember.computeIfAbsent(from, fresh -> new long[2]);
             counted[0]++;
             counted[1] += sum(snapshots.get(index)).orElse(0) == 0 ? 0 : 1;
@@ -143,7 +143,7 @@ public record BankInvariant() implements Check {
                                                 half.client(),
                                                 half.argument(),
                                                 outcome(half),
-                                                sum < 0 ? "taken and never given" : "given and never taken"));
+                                                sum < 0 ? "debited but not credited" : "credited but not debited"));
         return new Verdict.Broken(measured, sentence, witness);
     }
 
@@ -169,7 +169,7 @@ public record BankInvariant() implements Check {
             case Outcome.Acked acked -> "acknowledged";
             case Outcome.AckedLocally acked -> "acknowledged with a warning";
             case Outcome.Refused refused -> "refused";
-            case Outcome.Unknown unknown -> "left without an answer";
+            case Outcome.Unknown unknown -> "unanswered";
         };
     }
 }

@@ -30,7 +30,7 @@ public record BrokenGuarantees(Set<Guarantee> named) implements Check {
 
     @Override
     public String allows() {
-        return "%s broken, no other one"
+        return "%s violated, and no other guarantee"
                 .formatted(named.stream().sorted().map(Guarantee::id).collect(Collectors.joining(", ")));
     }
 
@@ -53,11 +53,11 @@ public record BrokenGuarantees(Set<Guarantee> named) implements Check {
             return SessionFigures.broken(other.get(), measured);
         }
         if (!idle.isEmpty()) {
-            return new Verdict.Undecided(measured, "No read was made that could have broken %s.".formatted(idle));
+            return new Verdict.Undecided(measured, "No read tested %s.".formatted(idle));
         }
         List<String> held = all.stream()
                 .filter(kept -> kept.broken() == 0 && named.contains(kept.guarantee()))
-                .map(kept -> "%s was broken by none of %s"
+                .map(kept -> "%s was violated by none of %s"
                         .formatted(kept.guarantee().id(), Quantities.count(kept.judged(), "read")))
                 .toList();
         if (!held.isEmpty()) {

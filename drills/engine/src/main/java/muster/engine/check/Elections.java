@@ -45,7 +45,7 @@ public record Elections(int atMost) implements Check {
     public Verdict evaluate(Evidence evidence) {
         LeaderTerms terms = LeaderTerms.of(evidence);
         if (terms.terms().isEmpty()) {
-            return new Verdict.Undecided("not measured", "No member ever named a leader.");
+            return new Verdict.Undecided("not measured", "No member reported a leader.");
         }
         long fault = evidence.judged().fromNanos();
         int earlier = (int) Math.max(
@@ -116,7 +116,7 @@ public record Elections(int atMost) implements Check {
 
     private static Optional<String> tooSparse(Evidence evidence) {
         List<ProbeInterval> answering = ProbeInterval.of(evidence).stream()
-                .filter(spacing -> spacing.answered() > 0)
+                .filter(probeInterval -> probeInterval.answered() > 0)
                 .toList();
         if (answering.isEmpty()) {
             return Optional.of("No member answered during the fault.");
@@ -127,15 +127,17 @@ public record Elections(int atMost) implements Check {
             return Optional.empty();
         }
         return answering.stream()
-                .filter(spacing -> !dense(spacing))
+                .filter(probeInterval -> !dense(probeInterval))
                 .findFirst()
-                .map(spacing -> "%s was asked %s; every 50 ms is needed to see a short term."
+                .map(probeInterval -> "%s was polled %s; a short term is visible only with a poll every 50 ms."
                         .formatted(
-                                spacing.member(),
-                                spacing.count() < 2 ? "once" : "every " + Quantities.length(spacing.medianNanos())));
+                                probeInterval.member(),
+                                probeInterval.count() < 2
+                                        ? "once"
+                                        : "every " + Quantities.length(probeInterval.medianNanos())));
     }
 
-    private static boolean dense(ProbeInterval spacing) {
-        return spacing.medianNanos() <= DENSE.toNanos();
+    private static boolean dense(ProbeInterval probeInterval) {
+        return probeInterval.medianNanos() <= DENSE.toNanos();
     }
 }

@@ -25,7 +25,7 @@ public record ElementsPersist() implements Check {
 
     @Override
     public String allows() {
-        return "each element, once, from when it is known";
+        return "no element lost or duplicated";
     }
 
     @Override
@@ -50,7 +50,7 @@ public record ElementsPersist() implements Check {
         if (accounts.reads() < NEEDED) {
             return new Verdict.Undecided(
                     measured,
-                    "Only %s for an element that was known; %d are needed."
+                    "Only %s for a confirmed element; %d are needed."
                             .formatted(
                                     accounts.reads() == 1
                                             ? "1 read asked"
@@ -61,7 +61,7 @@ public record ElementsPersist() implements Check {
                 evidence,
                 new Verdict.Holds(
                         measured,
-                        "Each of %s of elements that were known saw them, and every element is there."
+                        "Each of %s of confirmed elements found them, and every element is stored."
                                 .formatted(Quantities.count(accounts.reads(), "read"))));
     }
 
@@ -77,7 +77,7 @@ public record ElementsPersist() implements Check {
                         row("recovered: not acknowledged, but stored", accounts.recovered()),
                         row("duplicated", accounts.duplicated()),
                         row("never visible", accounts.neverVisible()),
-                        row("missed by a read once known", accounts.vanished()))));
+                        row("missed by a read after it was confirmed", accounts.vanished()))));
     }
 
     private static CheckFigures.Row row(String account, List<?> elements) {
@@ -87,9 +87,9 @@ public record ElementsPersist() implements Check {
     private static List<String> why(ElementAccounting accounts) {
         List<String> parts = new ArrayList<>();
         part(parts, accounts.lost().size(), "lost after recovery");
-        part(parts, accounts.vanished().size(), "missed by a read once known");
+        part(parts, accounts.vanished().size(), "missed by a read after it was confirmed");
         part(parts, accounts.neverVisible().size(), "never visible");
-        part(parts, accounts.duplicated().size(), "there more than once");
+        part(parts, accounts.duplicated().size(), "duplicated");
         return parts;
     }
 
@@ -105,7 +105,7 @@ public record ElementsPersist() implements Check {
             lines.add(OperationText.call(absence.insert()));
             lines.add(OperationText.call(absence.read()));
         });
-        addLines(lines, accounts.lost(), "and is not there");
+        addLines(lines, accounts.lost(), "and is missing");
         addLines(lines, accounts.neverVisible(), "and no read saw it");
         addLines(lines, accounts.duplicated(), "and is stored more than once");
         return lines;

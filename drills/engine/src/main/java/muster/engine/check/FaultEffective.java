@@ -21,7 +21,7 @@ public record FaultEffective() implements Check {
 
     @Override
     public String allows() {
-        return "every fault proved by its effect";
+        return "every fault has a verified effect";
     }
 
     @Override
@@ -36,7 +36,7 @@ public record FaultEffective() implements Check {
         if (!missed.isEmpty()) {
             return new Verdict.Broken(
                     measured,
-                    "%s had no effect: what follows says nothing about the fault."
+                    "%s had no effect, so the results do not describe this fault."
                             .formatted(Quantities.count(missed.size(), "fault")),
                     missed);
         }
@@ -46,7 +46,7 @@ public record FaultEffective() implements Check {
         if (!lapsed.isEmpty()) {
             return new Verdict.Broken(
                     measured,
-                    "%s did not hold: something else undid it before the drill did."
+                    "%s ended early: something else reverted it before the drill did."
                             .formatted(Quantities.count(lapsed.size(), "fault")),
                     lapsed);
         }

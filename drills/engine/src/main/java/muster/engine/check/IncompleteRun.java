@@ -19,7 +19,7 @@ public final class IncompleteRun {
         }
         return evidence.journal().getLast().event() instanceof Event.RunEnded
                 ? Optional.empty()
-                : Optional.of("the journal has no end: the run was cut off");
+                : Optional.of("the journal is incomplete: the run did not finish");
     }
 
     /** Returns the given verdict, or an undecided one if the check holds but the run did not complete. */

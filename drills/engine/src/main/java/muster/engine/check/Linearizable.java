@@ -22,7 +22,7 @@ public record Linearizable() implements Check {
 
     @Override
     public String allows() {
-        return "one copy of each register";
+        return "no violation";
     }
 
     @Override
@@ -47,7 +47,7 @@ public record Linearizable() implements Check {
         Staleness local = Staleness.of(ops, Operation.Kind.LOCAL_READ);
         String stale = local.reads() == 0
                 ? ""
-                : " Of %s, which promise less, %s stale%s."
+                : " Of %s, which need not be linearizable, %s stale%s."
                         .formatted(
                                 Quantities.count(local.reads(), "local read"),
                                 local.stale() == 1 ? "1 was" : Quantities.grouped(local.stale()) + " were",
@@ -56,7 +56,7 @@ public record Linearizable() implements Check {
                 evidence,
                 new Verdict.Holds(
                         Quantities.count(linearizable.calls(), "call"),
-                        "%s on %s agree with one copy of each.%s"
+                        "%s on %s are linearizable.%s"
                                 .formatted(
                                         Quantities.count(linearizable.calls(), "call"),
                                         Quantities.count(linearizable.keys(), "register"),

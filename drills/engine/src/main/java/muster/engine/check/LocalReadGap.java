@@ -83,7 +83,7 @@ public record LocalReadGap(Duration atMost) implements Check {
             (reads.isEmpty() ? doubts : broken)
                     .add(
                             reads.isEmpty()
-                                    ? "%s was not asked".formatted(member)
+                                    ? "%s received no local read".formatted(member)
                                     : "%s answered none of %s"
                                             .formatted(member, Quantities.count(reads.size(), "local read")));
             return;

@@ -21,7 +21,7 @@ public record LocalReadsAnswer() implements Check {
 
     @Override
     public String allows() {
-        return "every member that is left answers";
+        return "every remaining member answers";
     }
 
     @Override
@@ -32,10 +32,10 @@ public record LocalReadsAnswer() implements Check {
     private static Verdict answered(Evidence evidence) {
         Optional<QuorumLoss> loss = QuorumLoss.of(evidence);
         if (loss.isEmpty()) {
-            return new Verdict.Undecided("not measured", "No majority was proved dead at one time.");
+            return new Verdict.Undecided("not measured", "No quorum loss was verified.");
         }
         if (loss.get().survivors().isEmpty()) {
-            return new Verdict.Undecided("not measured", "No member was left that could answer.");
+            return new Verdict.Undecided("not measured", "No member remained that could answer.");
         }
         List<String> figures = new ArrayList<>();
         List<String> silent = new ArrayList<>();
@@ -56,7 +56,7 @@ public record LocalReadsAnswer() implements Check {
             return new Verdict.Broken(measured, String.join("; ", silent) + ".", silent);
         }
         if (!unasked.isEmpty()) {
-            return new Verdict.Undecided(measured, "%s was not asked.".formatted(String.join(", ", unasked)));
+            return new Verdict.Undecided(measured, "%s received no local read.".formatted(String.join(", ", unasked)));
         }
         return IncompleteRun.judged(
                 evidence, new Verdict.Holds(measured, "Local reads, which may be stale, were answered."));

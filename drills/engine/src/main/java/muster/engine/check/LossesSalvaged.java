@@ -23,33 +23,35 @@ public record LossesSalvaged() implements Check {
 
     @Override
     public String allows() {
-        return "each write that is missing was salvaged";
+        return "every missing write was salvaged";
     }
 
     @Override
     public Verdict evaluate(Evidence evidence) {
-        WriteAccounting accounts = WriteAccounting.of(evidence);
-        if (!accounts.readBack()) {
+        WriteAccounting accounting = WriteAccounting.of(evidence);
+        if (!accounting.readBack()) {
             return new Verdict.Undecided("not measured", "The writes were not read back after recovery.");
         }
-        if (accounts.found().isEmpty() && accounts.missing().isEmpty()) {
-            return new Verdict.Undecided("not measured", "No write was acknowledged, so that none could be missing.");
+        if (accounting.found().isEmpty() && accounting.missing().isEmpty()) {
+            return new Verdict.Undecided("not measured", "No write was acknowledged, so none could be missing.");
         }
-        List<Operation> missing = accounts.missing();
+        List<Operation> missing = accounting.missing();
         String measured = missing.isEmpty()
                 ? "none missing"
                 : "%s of %s"
-                        .formatted(Quantities.grouped(accounts.diverged().size()), Quantities.grouped(missing.size()));
-        if (!accounts.lost().isEmpty()) {
+                        .formatted(
+                                Quantities.grouped(accounting.diverged().size()), Quantities.grouped(missing.size()));
+        if (!accounting.lost().isEmpty()) {
             return new Verdict.Broken(
                     measured,
-                    "%s in the store nor in a salvage."
+                    "%s in the store nor in a salvage file."
                             .formatted(
-                                    accounts.lost().size() == 1
+                                    accounting.lost().size() == 1
                                             ? "1 acknowledged write is neither"
-                                            : Quantities.grouped(accounts.lost().size())
+                                            : Quantities.grouped(
+                                                            accounting.lost().size())
                                                     + " acknowledged writes are neither"),
-                    accounts.lost().stream()
+                    accounting.lost().stream()
                             .limit(WITNESSES)
                             .map(op -> OperationText.acknowledgement(op) + " and is in neither")
                             .toList());
@@ -60,7 +62,7 @@ public record LossesSalvaged() implements Check {
                         measured,
                         missing.isEmpty()
                                 ? "Every acknowledged write is in the store."
-                                : "What existed only on the losing side was written to %s."
+                                : "The writes that only the losing side had were saved to %s."
                                         .formatted(String.join(
                                                 ", ",
                                                 evidence.events(Event.Salvaged.class).stream()

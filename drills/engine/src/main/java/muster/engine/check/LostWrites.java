@@ -33,25 +33,25 @@ public record LostWrites(long allowed) implements Check {
 
     @Override
     public Verdict evaluate(Evidence evidence) {
-        WriteAccounting accounts = WriteAccounting.of(evidence);
-        long acknowledgedCount = (long) accounts.acknowledged().size()
-                + accounts.acknowledgedLate().size();
-        if (!accounts.readBack()) {
+        WriteAccounting accounting = WriteAccounting.of(evidence);
+        long acknowledgedCount = (long) accounting.acknowledged().size()
+                + accounting.acknowledgedLate().size();
+        if (!accounting.readBack()) {
             return new Verdict.Undecided("not measured", "The writes were not read back after recovery.");
         }
         if (acknowledgedCount == 0) {
-            return new Verdict.Undecided("not measured", "No write was acknowledged, so that none could be lost.");
+            return new Verdict.Undecided("not measured", "No write was acknowledged, so none could be lost.");
         }
-        OperationList all = accounts.missing();
+        OperationList all = accounting.missing();
         OperationList missing = all.where(index -> !all.acknowledgedLocally(index));
         String measured =
                 "%s of %s".formatted(Quantities.grouped(missing.size()), Quantities.grouped(acknowledgedCount));
-        String warned = warned(accounts);
+        String warned = warned(accounting);
         if (missing.size() > allowed
-                || !accounts.resurrected().isEmpty()
-                || !accounts.duplicated().isEmpty()) {
+                || !accounting.resurrected().isEmpty()
+                || !accounting.duplicated().isEmpty()) {
             return new Verdict.Broken(
-                    measured, why(accounts, missing, acknowledgedCount) + warned, witness(accounts, missing));
+                    measured, why(accounting, missing, acknowledgedCount) + warned, witness(accounting, missing));
         }
         return IncompleteRun.judged(
                 evidence,
@@ -63,12 +63,12 @@ public record LostWrites(long allowed) implements Check {
                                         : "%s not in the store%s; %d allowed."
                                                 .formatted(
                                                         Quantities.count(missing.size(), "acknowledged write"),
-                                                        diverged(accounts, missing),
+                                                        diverged(accounting, missing),
                                                         allowed))
                                 + warned));
     }
 
-    private static String why(WriteAccounting accounts, OperationList missing, long acknowledgedCount) {
+    private static String why(WriteAccounting accounting, OperationList missing, long acknowledgedCount) {
         List<String> parts = new ArrayList<>();
         if (!missing.isEmpty()) {
             parts.add("%s of %s not in the store%s"
@@ -77,46 +77,46 @@ public record LostWrites(long allowed) implements Check {
                             acknowledgedCount == 1
                                     ? "1 acknowledged write is"
                                     : Quantities.grouped(acknowledgedCount) + " acknowledged writes are",
-                            diverged(accounts, missing)));
+                            diverged(accounting, missing)));
         }
-        if (!accounts.resurrected().isEmpty()) {
+        if (!accounting.resurrected().isEmpty()) {
             parts.add("%s in the store although refused"
-                    .formatted(Quantities.count(accounts.resurrected().size(), "write")));
+                    .formatted(Quantities.count(accounting.resurrected().size(), "write")));
         }
-        if (!accounts.duplicated().isEmpty()) {
+        if (!accounting.duplicated().isEmpty()) {
             parts.add("%s applied more than once"
-                    .formatted(Quantities.count(accounts.duplicated().size(), "write")));
+                    .formatted(Quantities.count(accounting.duplicated().size(), "write")));
         }
         return String.join(", ", parts) + ".";
     }
 
-    private static String diverged(WriteAccounting accounts, OperationList missing) {
-        long diverged = of(missing, accounts.diverged().ids(), true).size();
+    private static String diverged(WriteAccounting accounting, OperationList missing) {
+        long diverged = of(missing, accounting.diverged().ids(), true).size();
         return diverged == 0
                 ? ""
                 : " (%s of them existed only on the losing side, and %s salvaged)"
                         .formatted(Quantities.grouped(diverged), diverged == 1 ? "was" : "were");
     }
 
-    private static String warned(WriteAccounting accounts) {
-        OperationList missing = accounts.missing();
+    private static String warned(WriteAccounting accounting) {
+        OperationList missing = accounting.missing();
         long warned = missing.where(missing::acknowledgedLocally).size();
         return warned == 0
                 ? ""
-                : " Of %s acknowledged with a warning, which promises less, %s not in the store."
+                : " Of %s acknowledged with a warning (not replicated), %s not in the store."
                         .formatted(
                                 Quantities.grouped(
-                                        accounts.acknowledgedLocally().size()),
+                                        accounting.acknowledgedLocally().size()),
                                 warned == 1 ? "1 is" : Quantities.grouped(warned) + " are");
     }
 
-    private static List<String> witness(WriteAccounting accounts, OperationList missing) {
+    private static List<String> witness(WriteAccounting accounting, OperationList missing) {
         List<String> lines = new ArrayList<>();
-        BitSet diverged = accounts.diverged().ids();
+        BitSet diverged = accounting.diverged().ids();
         list(lines, of(missing, diverged, false), "and is not in the store");
         list(lines, of(missing, diverged, true), "and existed only on the losing side");
-        list(lines, accounts.resurrected(), "and is in the store");
-        list(lines, accounts.duplicated(), "and was applied more than once");
+        list(lines, accounting.resurrected(), "and is in the store");
+        list(lines, accounting.duplicated(), "and was applied more than once");
         return lines;
     }
 
@@ -130,7 +130,7 @@ public record LostWrites(long allowed) implements Check {
                 .limit(WITNESSES)
                 .forEach(op -> lines.add("%s %s".formatted(OperationText.acknowledgement(op), what)));
         if (ops.size() > WITNESSES) {
-            lines.add("and %s more, with the numbers %s"
+            lines.add("and %s more, with the IDs %s"
                     .formatted(
                             Quantities.grouped(ops.size() - WITNESSES),
                             String.join(

@@ -45,7 +45,7 @@ final class OperationText {
             case Outcome.Acked acked -> op.late() == null ? "acknowledged" : "acknowledged late";
             case Outcome.AckedLocally acked -> "acknowledged with a warning";
             case Outcome.Refused refused -> "refused";
-            case Outcome.Unknown unknown -> "left without an answer";
+            case Outcome.Unknown unknown -> "unanswered";
         };
         Operation.Late late = op.late();
         return "write %d of client %d (%s = %s) was %s by %s at %s"

@@ -19,7 +19,7 @@ public record RedundancyReturns() implements Check {
 
     @Override
     public String allows() {
-        return "within the time that the drill waits";
+        return "within the drill's timeout";
     }
 
     @Override

@@ -32,13 +32,13 @@ public record RestoredToSnapshot() implements Check {
 
     @Override
     public String allows() {
-        return "what came after the snapshot is gone, and nothing else";
+        return "only writes after the snapshot are discarded";
     }
 
     @Override
     public Verdict evaluate(Evidence evidence) {
-        WriteAccounting accounts = WriteAccounting.of(evidence);
-        if (!accounts.readBack()) {
+        WriteAccounting accounting = WriteAccounting.of(evidence);
+        if (!accounting.readBack()) {
             return new Verdict.Undecided("not measured", "The writes were not read back after recovery.");
         }
         Optional<Interval> saved = done(evidence, "snapshot");
@@ -46,16 +46,16 @@ public record RestoredToSnapshot() implements Check {
         if (saved.isEmpty() || restored.isEmpty()) {
             return new Verdict.Undecided("not measured", "No snapshot was saved and restored.");
         }
-        return evaluate(evidence, accounts, saved.get(), restored.get());
+        return evaluate(evidence, accounting, saved.get(), restored.get());
     }
 
-    private static Verdict evaluate(Evidence evidence, WriteAccounting accounts, Interval saved, Interval restored) {
-        BitSet inStore = accounts.found().ids();
-        OperationList before = between(accounts, Long.MIN_VALUE, saved.fromNanos());
-        OperationList after = between(accounts, saved.toNanos(), restored.fromNanos());
-        OperationList early = between(accounts, Long.MIN_VALUE, saved.toNanos());
+    private static Verdict evaluate(Evidence evidence, WriteAccounting accounting, Interval saved, Interval restored) {
+        BitSet inStore = accounting.found().ids();
+        OperationList before = between(accounting, Long.MIN_VALUE, saved.fromNanos());
+        OperationList after = between(accounting, saved.toNanos(), restored.fromNanos());
+        OperationList early = between(accounting, Long.MIN_VALUE, saved.toNanos());
         OperationList meanwhile = early.where(index -> early.returnNanos(index) > saved.fromNanos());
-        OperationList since = between(accounts, restored.toNanos(), Long.MAX_VALUE);
+        OperationList since = between(accounting, restored.toNanos(), Long.MAX_VALUE);
         OperationList gone = state(after, inStore, false);
         OperationList lost = state(before.and(since), inStore, false);
         OperationList kept = state(after, inStore, true);
@@ -78,7 +78,7 @@ public record RestoredToSnapshot() implements Check {
                 evidence,
                 new Verdict.Holds(
                         measured,
-                        "Each of %s from before the snapshot, and of %s since the restore, is in the store. Thrown away, as a restore does: %s, the numbers %d to %d%s."
+                        "Each of %s from before the snapshot, and of %s since the restore, is in the store. Discarded by the restore, as expected: %s, IDs %d to %d%s."
                                 .formatted(
                                         Quantities.count(before.size(), "acknowledged write"),
                                         Quantities.grouped(since.size()),
@@ -101,8 +101,8 @@ public record RestoredToSnapshot() implements Check {
     }
 
     /** Returns the writes that were sent and acknowledged within a period, without late acknowledgements. */
-    private static OperationList between(WriteAccounting accounts, long notBefore, long notAfter) {
-        OperationList all = accounts.acknowledged();
+    private static OperationList between(WriteAccounting accounting, long notBefore, long notAfter) {
+        OperationList all = accounting.acknowledged();
         OperationList some =
                 all.where(index -> all.sentNanos(index) >= notBefore && all.returnNanos(index) <= notAfter);
         return some.sorted(some::id);
@@ -145,7 +145,7 @@ public record RestoredToSnapshot() implements Check {
                         kept.stream()
                                 .limit(WITNESSES)
                                 .map(op -> OperationText.acknowledgement(op)
-                                        + " and is in the store, which is not that of the snapshot"))
+                                        + " and is still in the store, although the snapshot is older"))
                 .toList();
     }
 }

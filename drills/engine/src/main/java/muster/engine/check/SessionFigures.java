@@ -63,7 +63,7 @@ final class SessionFigures {
     static Optional<CheckFigures> counts(Evidence evidence) {
         return Sessions.decide(evidence.ops())
                 .map(all -> new CheckFigures(
-                        List.of("Guarantee", "Reads judged", "Broken", "First at"),
+                        List.of("Guarantee", "Reads checked", "Broken", "First at"),
                         all.stream()
                                 .map(kept -> CheckFigures.row(
                                         kept.guarantee().id(),

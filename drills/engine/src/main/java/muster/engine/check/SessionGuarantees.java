@@ -24,7 +24,7 @@ public record SessionGuarantees() implements Check {
 
     @Override
     public String allows() {
-        return "no read that breaks one of the four";
+        return "no violation of the four guarantees";
     }
 
     @Override
@@ -45,11 +45,11 @@ public record SessionGuarantees() implements Check {
                 .map(kept -> kept.guarantee().id())
                 .collect(Collectors.joining(", "));
         if (!idle.isEmpty()) {
-            return new Verdict.Undecided(measured, "No read was made that could have broken %s.".formatted(idle));
+            return new Verdict.Undecided(measured, "No read tested %s.".formatted(idle));
         }
         return IncompleteRun.judged(
                 evidence,
-                new Verdict.Holds(measured, "No read is proved to be older than what its client or server had shown."));
+                new Verdict.Holds(measured, "No read returned older data than its client had written or read before."));
     }
 
     @Override

@@ -74,7 +74,7 @@ public record StaleLocalReads() implements Check {
             return new Verdict.Broken(measured, String.join("; ", otherwise) + ".", otherwise);
         }
         if (!unasked.isEmpty()) {
-            return new Verdict.Undecided(measured, "%s was not asked.".formatted(String.join(", ", unasked)));
+            return new Verdict.Undecided(measured, "%s received no local read.".formatted(String.join(", ", unasked)));
         }
         return IncompleteRun.judged(evidence, new Verdict.Holds(measured, "Local reads returned stale data."));
     }

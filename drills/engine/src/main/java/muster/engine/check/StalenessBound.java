@@ -52,7 +52,7 @@ public record StalenessBound(Duration atMost) implements Check {
     private Optional<String> exceeded(StaleReads baseline) {
         long most = Staleness.of(baseline).mostNanos();
         return most > atMost.toNanos()
-                ? Optional.of("a local read returned what had been overwritten %s before; %s was allowed"
+                ? Optional.of("a local read returned a value that was overwritten %s before; %s was allowed"
                         .formatted(Quantities.length(most), Quantities.length(atMost)))
                 : Optional.empty();
     }
@@ -72,8 +72,7 @@ public record StalenessBound(Duration atMost) implements Check {
         OperationList calls = evidence.calls();
         if (IntStream.range(0, calls.size())
                 .noneMatch(index -> calls.kind(index).onRegister() && calls.wrote(index))) {
-            return new Verdict.Undecided(
-                    "not measured", "No write was acknowledged, so that nothing could be overwritten.");
+            return new Verdict.Undecided("not measured", "No write was acknowledged, so no read could be stale.");
         }
         String measured = "%s of %s stale, p99 %s, at most %s"
                 .formatted(
@@ -90,8 +89,8 @@ public record StalenessBound(Duration atMost) implements Check {
                 new Verdict.Holds(
                         measured,
                         staleness.stale() == 0
-                                ? "No local read returned a value that is proved to be overwritten."
-                                : "Local reads returned values that had been overwritten, none too long before."));
+                                ? "No local read was provably stale."
+                                : "Local reads returned stale values, all within the limit."));
     }
 
     @Override

@@ -33,7 +33,7 @@ public record WriteGap(DurationLimit atMost) implements Check {
     @Override
     public String allows() {
         return switch (atMost) {
-            case DurationLimit.Predicted predicted -> "at most what was predicted";
+            case DurationLimit.Predicted predicted -> "at most the prediction";
             case DurationLimit.Fixed fixed -> "at most " + Quantities.length(fixed.length());
         };
     }
@@ -67,7 +67,7 @@ public record WriteGap(DurationLimit atMost) implements Check {
         if (gap.leastNanos() > limit.toNanos() && gap.leastNanos() - early <= limit.toNanos()) {
             return new Verdict.Undecided(
                     measured,
-                    "Writes stopped %s before the fault, and after it for no longer than the %s that was allowed."
+                    "Writes stopped %s before the fault. After the fault, the outage was within the limit of %s."
                             .formatted(Quantities.length(early), Quantities.length(limit)));
         }
         if (gap.leastNanos() > limit.toNanos()) {
@@ -90,7 +90,7 @@ public record WriteGap(DurationLimit atMost) implements Check {
         if (gap.mostNanos() > limit.toNanos()) {
             return new Verdict.Undecided(
                     measured,
-                    "It lasted between %s and %s: whether more than the %s that was allowed cannot be determined."
+                    "It lasted between %s and %s, so it may or may not exceed the limit of %s."
                             .formatted(
                                     Quantities.length(gap.leastNanos()),
                                     Quantities.length(gap.mostNanos()),
@@ -132,7 +132,7 @@ public record WriteGap(DurationLimit atMost) implements Check {
         return done.entrySet().stream()
                 .filter(each -> each.getKey() <= gap.window().toNanos())
                 .reduce((earlier, later) -> later)
-                .map(last -> "what was done last before it ended: %s, from %s on"
+                .map(last -> "last step before it ended: %s, from %s on"
                         .formatted(last.getValue(), Quantities.moment(last.getKey())));
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import muster.engine.history.Evidence;
 
 /**
- * How long a write took while a fault was in force: the median of those that were acknowledged. Undecided if fewer than ten were, or if
+ * How long a write took during a fault: the median of those that were acknowledged. Undecided if fewer than ten were, or if
  * writes took longer than allowed already before the first fault.
  *
  * @param atMost the longest median that is allowed
@@ -23,7 +23,7 @@ public record WriteLatency(Duration atMost) implements Check {
 
     @Override
     public String allows() {
-        return "at most %s for half of the writes".formatted(Quantities.length(atMost));
+        return "at most %s for the median write".formatted(Quantities.length(atMost));
     }
 
     @Override
@@ -35,8 +35,7 @@ public record WriteLatency(Duration atMost) implements Check {
         if (slowest.isEmpty()) {
             return new Verdict.Undecided(
                     "not measured",
-                    "Fewer than %d writes were acknowledged while a fault was in force."
-                            .formatted(LatencyPeriod.NEEDED));
+                    "Fewer than %d writes were acknowledged during a fault.".formatted(LatencyPeriod.NEEDED));
         }
         List<LatencyPeriod> quiet =
                 periods.stream().filter(period -> period.faults().isEmpty()).toList();
@@ -45,7 +44,7 @@ public record WriteLatency(Duration atMost) implements Check {
                         .min(Comparator.comparingLong(LatencyPeriod::medianNanos))
                         .map(period -> "; %s without a fault".formatted(Quantities.length(period.medianNanos())))
                         .orElse("");
-        String why = "With %s, half of %s took no longer than %s."
+        String why = "With %s, the median latency of %s was at most %s."
                 .formatted(
                         slowest.get().faults(),
                         Quantities.count(slowest.get().writes(), "write"),
@@ -60,8 +59,7 @@ public record WriteLatency(Duration atMost) implements Check {
                         .limit(1)
                         .filter(this::exceeds)
                         .findFirst()
-                        .map(period ->
-                                "half of the writes took up to %s".formatted(Quantities.length(period.medianNanos()))));
+                        .map(period -> "the median write took %s".formatted(Quantities.length(period.medianNanos()))));
     }
 
     private boolean exceeds(LatencyPeriod period) {
@@ -71,7 +69,7 @@ public record WriteLatency(Duration atMost) implements Check {
     @Override
     public Optional<CheckFigures> counts(Evidence evidence) {
         return Optional.of(new CheckFigures(
-                List.of("Faults in force", "Writes", "Median", "p99"),
+                List.of("Active faults", "Writes", "Median", "p99"),
                 LatencyPeriod.of(evidence).stream()
                         .map(period -> CheckFigures.row(
                                 period.faults().isEmpty() ? "none" : period.faults(),

@@ -22,7 +22,7 @@ public record WritesStop() implements Check {
 
     @Override
     public String allows() {
-        return "no write while a majority is dead or the store full";
+        return "no write during quorum loss or with a full store";
     }
 
     @Override
@@ -33,8 +33,7 @@ public record WritesStop() implements Check {
     private static Verdict stopped(Evidence evidence) {
         Optional<WriteOutage> writeOutage = WriteOutage.of(evidence);
         if (writeOutage.isEmpty()) {
-            return new Verdict.Undecided(
-                    "not measured", "No majority was proved dead at one time, and the store not proved full.");
+            return new Verdict.Undecided("not measured", "Neither a quorum loss nor a full store was verified.");
         }
         long from = writeOutage.get().window().fromNanos();
         long to = writeOutage.get().window().toNanos();

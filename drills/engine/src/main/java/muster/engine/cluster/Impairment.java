@@ -46,7 +46,7 @@ public sealed interface Impairment {
     record Delay(Duration latency, Duration jitter) implements Impairment {
         public Delay {
             if (!latency.isPositive() || jitter.isNegative() || jitter.compareTo(latency) > 0) {
-                throw new IllegalArgumentException("%s later, give or take %s".formatted(latency, jitter));
+                throw new IllegalArgumentException("%s later, with a jitter of %s".formatted(latency, jitter));
             }
         }
 

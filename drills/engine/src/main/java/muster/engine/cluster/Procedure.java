@@ -48,10 +48,10 @@ public interface Procedure {
         /**
          * Called when a step begins.
          *
-         * @param word the step's name: {@code reset}
+         * @param name the step's name: {@code reset}
          * @param text the node and the command
          */
-        void begins(String word, String text);
+        void begins(String name, String text);
 
         /** Called when the step is done. */
         void done(String text);

@@ -49,7 +49,7 @@ public sealed interface ResolvedFault {
         public Cut {
             from = List.copyOf(from);
             if (from.isEmpty()) {
-                throw new IllegalArgumentException("a link has two ends");
+                throw new IllegalArgumentException("a link needs two different members");
             }
         }
     }

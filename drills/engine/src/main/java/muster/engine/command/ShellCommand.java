@@ -121,7 +121,7 @@ public final class ShellCommand {
     }
 
     /** Returns the program and its arguments, or the arguments of a script. */
-    public List<String> describe() {
+    public List<String> words() {
         return words;
     }
 

@@ -38,7 +38,7 @@ public final class Suggestion implements Serializable {
     @FormatMethod
     public static Suggestion of(@FormatString String format, Object first, Object... more) {
         Object[] arguments = Stream.concat(Stream.of(first), Stream.of(more))
-                .map(Suggestion::id)
+                .map(Suggestion::shellText)
                 .toArray();
         return new Suggestion(String.format(format, arguments));
     }
@@ -48,7 +48,7 @@ public final class Suggestion implements Serializable {
         return new Suggestion(values.stream().map(ShellCommand::quote).collect(Collectors.joining(", ")));
     }
 
-    private static Object id(Object value) {
+    private static Object shellText(Object value) {
         return switch (value) {
             case ShellCommand command -> command.text();
             case Suggestion suggestion -> suggestion.text;

@@ -21,9 +21,9 @@ public enum Observation {
     PRACTICE("practice", "A practice", 4, 40);
 
     private static final Runbook RUNBOOK = new Runbook(
-            "See what the report infers.",
+            "Read the inferred fault in the report.",
             "muster status",
-            "Compare with the drill that comes closest.",
+            "Compare it with the most similar drill.",
             "muster status");
 
     private final String id;

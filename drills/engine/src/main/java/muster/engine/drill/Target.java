@@ -60,7 +60,7 @@ public sealed interface Target {
         /** Checks the range of the number. */
         public Nth {
             if (number < 1 || number > 3) {
-                throw new IllegalArgumentException("no member is number " + number);
+                throw new IllegalArgumentException("there is no member number " + number);
             }
         }
     }

@@ -84,7 +84,7 @@ public record Workload(
 
     private static void within(String name, int value, int least, int most) {
         if (value < least || value > most) {
-            throw new IllegalArgumentException("%s: %d is not within %d and %d".formatted(name, value, least, most));
+            throw new IllegalArgumentException("%s: %d is not between %d and %d".formatted(name, value, least, most));
         }
     }
 }

@@ -66,14 +66,14 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
                 .filter(outage -> shutdown(outage).isEmpty())
                 .max(Comparator.comparingLong(outage -> outage.period().widthNanos()));
         if (longest.isEmpty()) {
-            return TaskFinding.failed("No member was killed, so the quorum was never without one.");
+            return TaskFinding.failed("No member was killed, so there was no failure to observe.");
         }
         String dead = longest.get().member();
         Interval period = longest.get().period();
         String length = Quantities.length(period.widthNanos());
         if (period.widthNanos() < SHORTEST_NANOS) {
             return TaskFinding.failed(
-                    "%s was down for %s only: too short to observe the others.".formatted(dead, length));
+                    "%s was down for only %s, too short to observe the others.".formatted(dead, length));
         }
         LeadershipView view = LastStatus.before(evidence, period.toNanos());
         if (!(view.leadership() instanceof LeadershipView.AgreedLeader agreed)
@@ -126,7 +126,7 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
                 .filter(each -> each.member().equals(outage.member()))
                 .findFirst();
         if (log.isEmpty() || log.get().error() != null) {
-            return Optional.of("its log could not be read, so that nothing excludes an orderly shutdown");
+            return Optional.of("its log could not be read, so a clean shutdown cannot be excluded");
         }
         Interval offset = log.get().clockOffset();
         Instant began = evidence.wallTime(outage.period().fromNanos()).plusNanos(offset == null ? 0 : offset.toNanos());
@@ -137,6 +137,7 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
                         && line.at().isBefore(began.plus(CLOCK_TOLERANCE)))
                 .findFirst()
                 .or(() -> exit(log.get(), began.minus(SHUTDOWN_LIMIT), ended))
-                .map(line -> "its log says \"%s\" before it ended, which a crash does not".formatted(line.text()));
+                .map(line ->
+                        "its log says \"%s\" before it ended, which shows a clean shutdown".formatted(line.text()));
     }
 }

@@ -3,7 +3,7 @@ package muster.engine.exam;
 /** The tasks of an exam, in order. */
 public enum ExamTask {
     /** The process of one etcd member ends without a shutdown. */
-    KILL_MEMBER("Kill an etcd member", "Its process must end as in a crash, without an orderly shutdown."),
+    KILL_MEMBER("Kill an etcd member", "Its process must end as in a crash, without a clean shutdown."),
 
     /** The remaining members elect a leader and continue to serve. */
     OBSERVE_QUORUM(

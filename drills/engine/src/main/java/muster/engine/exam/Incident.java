@@ -26,7 +26,7 @@ public record Incident(Duration delay, String member, Kind kind) {
         /** Its process is suspended: it keeps its connections and answers nothing. */
         SUSPENDED("its process is suspended", 2),
         /** A standby of PostgreSQL receives the log but does not apply it, or much later. */
-        REPLAY_PAUSED("it no longer replays the log", 2),
+        REPLAY_PAUSED("it has paused WAL replay", 2),
         /** A standby of PostgreSQL becomes a second primary. */
         SECOND_PRIMARY("it became a second primary", 3),
         /** A member of etcd answers clients, but exchanges nothing with the other members. */

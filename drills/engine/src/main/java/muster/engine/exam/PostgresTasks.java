@@ -60,20 +60,20 @@ record PostgresTasks(Evidence evidence) {
         if (missing.isPresent()) {
             return new TaskFinding(false, missing.get());
         }
-        WriteAccounting accounts = WriteAccounting.of(evidence);
+        WriteAccounting accounting = WriteAccounting.of(evidence);
         WriteAccounting others = WriteAccounting.of(etcd);
-        if (!accounts.readBack() || !others.readBack()) {
+        if (!accounting.readBack() || !others.readBack()) {
             return TaskFinding.failed("The writes could not be read back, so it is unknown whether some are lost.");
         }
-        long acknowledged = (long) accounts.found().size()
-                + accounts.missing().size()
+        long acknowledged = (long) accounting.found().size()
+                + accounting.missing().size()
                 + others.found().size()
                 + others.missing().size();
-        int lost = accounts.lost().size() + others.lost().size();
-        String salvaged = accounts.diverged().isEmpty()
+        int lost = accounting.lost().size() + others.lost().size();
+        String salvaged = accounting.diverged().isEmpty()
                 ? ""
                 : "; %s of them only in the copy of the losing server's data"
-                        .formatted(Quantities.grouped(accounts.diverged().size()));
+                        .formatted(Quantities.grouped(accounting.diverged().size()));
         return lost == 0
                 ? TaskFinding.passed("All servers are back. None of %s is lost%s."
                         .formatted(Quantities.count(acknowledged, "acknowledged write"), salvaged))

@@ -30,7 +30,7 @@ public record DataLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its process dies (SIGKILL) and its data is gone";
+        return "its process is killed (SIGKILL) and its data is deleted";
     }
 
     @Override

@@ -30,7 +30,7 @@ public record DiskFull() implements Fault {
 
     @Override
     public String effectText() {
-        return "its file system is filled to the last block and more is written: it dies because no space is left (ENOSPC)";
+        return "its file system is filled, and it crashes at its next write (ENOSPC)";
     }
 
     @Override

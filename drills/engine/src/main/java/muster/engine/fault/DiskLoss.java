@@ -30,11 +30,11 @@ public record DiskLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its process dies (SIGKILL) and its data becomes unavailable";
+        return "its process is killed (SIGKILL) and its data becomes unavailable";
     }
 
     @Override
     public String recoveryText() {
-        return "the data is put back, unless the cluster was rebuilt without it meanwhile";
+        return "the data is restored, unless the cluster was rebuilt without it";
     }
 }

@@ -73,12 +73,12 @@ final class FaultRecovery implements InjectionProtocol.Closer {
     }
 
     @Override
-    public boolean perform(RecoverPhase stage) {
+    public boolean perform(RecoverPhase phase) {
         boolean interrupted = Thread.interrupted();
         try {
             while (true) {
                 try {
-                    return attempt(stage);
+                    return attempt(phase);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -91,13 +91,13 @@ final class FaultRecovery implements InjectionProtocol.Closer {
     }
 
     @Override
-    public void left(RecoverPhase stage) {
+    public void left(RecoverPhase phase) {
         note(new Event.RecoveryFailed(intent.injection(), evidence, intent.recover()));
     }
 
-    private boolean attempt(RecoverPhase stage) throws InterruptedException {
+    private boolean attempt(RecoverPhase phase) throws InterruptedException {
         try {
-            return switch (stage) {
+            return switch (phase) {
                 case HELD -> held();
                 case RECOVER -> heal();
                 case VERIFY -> verify();
@@ -108,7 +108,7 @@ final class FaultRecovery implements InjectionProtocol.Closer {
             evidence = String.valueOf(e.getMessage());
             // A failed check before recovery does not matter, and a recovery command without an answer may have
             // succeeded. The verification that follows decides.
-            return stage == RecoverPhase.HELD || stage == RecoverPhase.RECOVER;
+            return phase == RecoverPhase.HELD || phase == RecoverPhase.RECOVER;
         }
     }
 
@@ -116,9 +116,9 @@ final class FaultRecovery implements InjectionProtocol.Closer {
         if (effectCheck == null) {
             return true;
         }
-        PollResult proof = PollResult.once(witness, effectCheck, clock);
-        if (!proof.holds()) {
-            note(new Event.FaultEndedEarly(intent.injection(), proof.evidence()));
+        PollResult poll = PollResult.once(witness, effectCheck, clock);
+        if (!poll.holds()) {
+            note(new Event.FaultEndedEarly(intent.injection(), poll.evidence()));
         }
         return true;
     }
@@ -163,13 +163,13 @@ final class FaultRecovery implements InjectionProtocol.Closer {
             note(new Event.RecoveryVerified(intent.injection(), settled));
             return true;
         }
-        PollResult proof =
+        PollResult poll =
                 PollResult.await(shell, ShellCommand.recorded(intent.verifyRecovered()), clock, guard.returnsWithin());
-        if (proof.holds()) {
-            note(new Event.RecoveryVerified(intent.injection(), proof.evidence()));
+        if (poll.holds()) {
+            note(new Event.RecoveryVerified(intent.injection(), poll.evidence()));
             return true;
         }
-        evidence = evidence.isEmpty() ? proof.evidence() : "%s; %s".formatted(evidence, proof.evidence());
+        evidence = evidence.isEmpty() ? poll.evidence() : "%s; %s".formatted(evidence, poll.evidence());
         return false;
     }
 

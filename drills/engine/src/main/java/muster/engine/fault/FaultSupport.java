@@ -74,13 +74,14 @@ public enum FaultSupport {
     }
 
     private Map<String, String> reasons() {
-        String noQuota = "PostgreSQL has no space quota of its own";
+        String noQuota = "PostgreSQL has no space quota";
         String noManager = "no manager such as Patroni runs these servers; the drill postgres-switchover needs none";
         return switch (this) {
             case LAB_ETCD, K3S_SERVER, HOST_ETCD ->
                 Map.of(
                         "settings", "etcd cannot change its settings while it runs",
-                        "clock-jump", "Go programs ask the kernel for the time, so etcd cannot have a clock of its own",
+                        "clock-jump",
+                                "etcd reads the time directly from the kernel, so libfaketime cannot shift its clock",
                         "switchover", "etcd transfers its leadership itself when it stops; use the fault stop",
                         "disk-full", "other data may share the disk of its database, and would run out of space too");
             case LAB_POSTGRES, HOST_POSTGRES -> Map.of("quota-full", noQuota);
@@ -88,7 +89,7 @@ public enum FaultSupport {
                 Map.of(
                         "quota-full", noQuota,
                         "switchover", noManager,
-                        "reboot", "a pod has no boot of its own; k3s-server-reboot restarts its node",
+                        "reboot", "a pod cannot reboot; k3s-server-reboot restarts its node",
                         "disk-full",
                                 "its volume may share a file system with the kubelet, which would evict pods when it is full",
                         "clock-jump", "a container has its node's clock");

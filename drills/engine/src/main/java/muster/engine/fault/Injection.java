@@ -100,9 +100,9 @@ public final class Injection implements AutoCloseable {
                     injects ? injectionContext : injectionContext.withoutEvents(), fault, first + injections.size());
             injections.add(injection);
             parts.add(new InjectionProtocol.Part(
-                    stage -> {
-                        if (injects || stage.compareTo(InjectPhase.INJECT) < 0) {
-                            injection.perform(stage);
+                    phase -> {
+                        if (injects || phase.compareTo(InjectPhase.INJECT) < 0) {
+                            injection.perform(phase);
                         }
                     },
                     injection.faultRecovery));
@@ -131,8 +131,8 @@ public final class Injection implements AutoCloseable {
         faultRecovery.throwFailure();
     }
 
-    private void perform(InjectPhase stage) throws InterruptedException {
-        switch (stage) {
+    private void perform(InjectPhase phase) throws InterruptedException {
+        switch (phase) {
             case INTEND -> intend();
             case ARM ->
                 require(guard.arm(intent.id(), injectionContext.token(), sent), "its recovery could not be armed");
@@ -166,7 +166,7 @@ public final class Injection implements AutoCloseable {
         var _ = require(
                 guard.inject(
                         intent.id(), injectionContext.token(), sent.scripts().inject()),
-                "nothing was reported done");
+                "the manual step was not confirmed");
         if (fault.order() != null) {
             var _ = fault.order().send();
         }
@@ -183,11 +183,11 @@ public final class Injection implements AutoCloseable {
     private void prove() throws InterruptedException {
         ShellCommand command = sent.scripts().verifyInjected();
         boolean nodeGoesDown = fault.away().isPositive();
-        PollResult proof = nodeGoesDown
+        PollResult poll = nodeGoesDown
                 ? PollResult.awaitGone(witness, command, injectionContext.clock())
                 : PollResult.awaitEffect(witness, command, injectionContext.clock());
-        if (!proof.holds()) {
-            injectionContext.journal().accept(new Event.FaultIneffective(intent.injection(), proof.evidence()));
+        if (!poll.holds()) {
+            injectionContext.journal().accept(new Event.FaultIneffective(intent.injection(), poll.evidence()));
             return;
         }
         if (!nodeGoesDown) {
@@ -195,12 +195,12 @@ public final class Injection implements AutoCloseable {
             // recovery.
             faultRecovery.setEffectCheck(witness, command);
         }
-        injectionContext.journal().accept(new Event.FaultVerified(intent.injection(), proof.taken(), proof.evidence()));
+        injectionContext.journal().accept(new Event.FaultVerified(intent.injection(), poll.taken(), poll.evidence()));
     }
 
     /** For a fault with a request to the servers' manager, the node's answer is not enough: the manager must confirm it too. */
-    private static Shell witness(@Nullable ManagerRequest order, Shell shell) {
-        if (order == null) {
+    private static Shell witness(@Nullable ManagerRequest request, Shell shell) {
+        if (request == null) {
             return shell;
         }
         return (command, limit) -> {
@@ -208,7 +208,7 @@ public final class Injection implements AutoCloseable {
             if (!seen.ok()) {
                 return seen;
             }
-            Shell.Result reply = order.done();
+            Shell.Result reply = request.done();
             return new Shell.Result(reply.exit(), "%s; %s".formatted(seen.describe(), reply.describe()), reply.err());
         };
     }

@@ -64,15 +64,15 @@ public final class LockRecord {
         if (!exists()) {
             return Optional.empty();
         }
-        Holder note = read();
-        boolean here = note.site().equals(site.name()) && note.instanceId().equals(site.instanceId());
+        Holder holder = read();
+        boolean here = holder.site().equals(site.name()) && holder.instanceId().equals(site.instanceId());
         if (here) {
             for (String node : site.nodes()) {
-                release(new NodeGuard(site, node), note.token());
+                release(new NodeGuard(site, node), holder.token());
             }
         }
         forget();
-        return here ? Optional.of(note.who()) : Optional.empty();
+        return here ? Optional.of(holder.who()) : Optional.empty();
     }
 
     /** Deletes the record, because the lock was released or its site no longer exists. */
@@ -87,11 +87,11 @@ public final class LockRecord {
     /**
      * @throws UserException if the record cannot be written; nothing may be locked then
      */
-    void note(Holder note) {
+    void note(Holder holder) {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(fresh, Codec.write(note) + "\n");
+            Files.writeString(fresh, Codec.write(holder) + "\n");
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw unusable(e);

@@ -30,7 +30,7 @@ public record NodeLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its whole node is lost: it sends no packets, and its K3s server and the processes of all its containers die (SIGKILL)";
+        return "its node fails: it sends no packets, and its K3s server and all its containers are killed (SIGKILL)";
     }
 
     @Override

@@ -30,7 +30,7 @@ public record NodePartition() implements Fault {
 
     @Override
     public String effectText() {
-        return "its whole node is isolated: a packet filter there drops all that comes from or goes to other machines";
+        return "its whole node is isolated: a packet filter there drops all traffic to and from other machines";
     }
 
     @Override

@@ -60,11 +60,11 @@ public record PacketDelay(CutScope to, Duration latency, Duration jitter) implem
                 .formatted(
                         to.describe(),
                         latency.toMillis(),
-                        jitter.isZero() ? "" : ", give or take %d ms".formatted(jitter.toMillis()));
+                        jitter.isZero() ? "" : ", with a jitter of %d ms".formatted(jitter.toMillis()));
     }
 
     @Override
     public String recoveryText() {
-        return "the queue that holds its packets back is deleted; other queues and rules are not touched";
+        return "the queue that delays its packets is deleted; other queues and rules are not touched";
     }
 }

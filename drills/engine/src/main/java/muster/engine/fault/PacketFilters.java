@@ -145,8 +145,9 @@ public final class PacketFilters {
         if (impairment instanceof Impairment.Delay) {
             requireDelay();
         }
-        String table = "muster_%s_%s_%s".formatted(impairment.id(), id(impair.from()), id(impairment.direction()));
-        return scripts(impair.member(), table, id(impair.from()), impairment, "any", others);
+        String table = "muster_%s_%s_%s"
+                .formatted(impairment.id(), lowerCase(impair.from()), lowerCase(impairment.direction()));
+        return scripts(impair.member(), table, lowerCase(impair.from()), impairment, "any", others);
     }
 
     /**
@@ -157,11 +158,11 @@ public final class PacketFilters {
     public FaultScripts cut(ResolvedFault.Cut cut) {
         require();
         String ends = cut.from().stream().map(Member::name).collect(Collectors.joining("_"));
-        String table = "muster_cut_%s_%s".formatted(ends.replaceAll("[^A-Za-z0-9_]", "_"), id(cut.direction()));
+        String table = "muster_cut_%s_%s".formatted(ends.replaceAll("[^A-Za-z0-9_]", "_"), lowerCase(cut.direction()));
         return scripts(
                 cut.member(),
                 table,
-                id(CutScope.PEERS),
+                lowerCase(CutScope.PEERS),
                 new Impairment.Drop(cut.direction(), 100),
                 "named",
                 cut.from());
@@ -185,7 +186,7 @@ public final class PacketFilters {
                 member.name(),
                 table,
                 side,
-                id(impairment.direction()),
+                lowerCase(impairment.direction()),
                 impairment.effect(),
                 reach,
                 String.valueOf(location.peerPort()),
@@ -204,7 +205,7 @@ public final class PacketFilters {
         return location.command().with(verb).with(arguments);
     }
 
-    private static String id(Enum<?> value) {
+    private static String lowerCase(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

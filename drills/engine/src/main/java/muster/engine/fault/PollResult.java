@@ -47,9 +47,9 @@ record PollResult(boolean holds, Interval taken, String evidence) {
         Duration longest = limit.compareTo(COMMAND_LIMIT) > 0 ? limit : COMMAND_LIMIT;
         long giveUp = clock.getAsLong() + limit.toNanos();
         while (true) {
-            PollResult proof = once(shell, command, clock, longest);
-            if (proof.holds() || clock.getAsLong() > giveUp) {
-                return proof;
+            PollResult poll = once(shell, command, clock, longest);
+            if (poll.holds() || clock.getAsLong() > giveUp) {
+                return poll;
             }
             Thread.sleep(PAUSE);
         }

@@ -31,11 +31,11 @@ public record QuotaFull() implements Fault {
 
     @Override
     public String effectText() {
-        return "big values are written through it until etcd's quota is full and every member refuses writes";
+        return "large values are written through it until etcd's quota is full and every member refuses writes";
     }
 
     @Override
     public String recoveryText() {
-        return "the big values are deleted, the history compacted, every member defragmented, the alarm disarmed";
+        return "the large values are deleted, the history compacted, every member defragmented, the alarm disarmed";
     }
 }

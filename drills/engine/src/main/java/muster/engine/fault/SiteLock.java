@@ -79,7 +79,7 @@ public final class SiteLock implements AutoCloseable {
 
     /** Describes which nodes are locked, and for how long. */
     public String describe() {
-        return "%s locked, each time for %d s".formatted(String.join(", ", nodes), LEASE.toSeconds());
+        return "%s locked with a lease of %d s".formatted(String.join(", ", nodes), LEASE.toSeconds());
     }
 
     /**

@@ -58,7 +58,7 @@ public final class Codec {
             return type.cast(Objects.requireNonNull(shape(type, tree, type.getSimpleName())));
         } catch (JsonProcessingException e) {
             // The parser's own message is left out, because it quotes the input.
-            throw new IllegalArgumentException("not JSON from line %d, column %d on"
+            throw new IllegalArgumentException("invalid JSON at line %d, column %d"
                     .formatted(e.getLocation().getLineNr(), e.getLocation().getColumnNr()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -165,7 +165,7 @@ final class HistoryFields {
                 return KINDS[i];
             }
         }
-        throw new IllegalArgumentException("no kind of call is called " + TextDictionary.unescaped(bytes, begin, end));
+        throw new IllegalArgumentException("unknown kind of call: " + TextDictionary.unescaped(bytes, begin, end));
     }
 
     private int begin(FieldName word) {

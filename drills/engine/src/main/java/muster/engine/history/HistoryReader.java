@@ -141,14 +141,14 @@ final class HistoryReader {
                 outcomes.failed(row, OutcomeColumn.OutcomeKind.REFUSED, fields.text(HistoryFields.FieldName.WHY));
             case "unknown" ->
                 outcomes.failed(row, OutcomeColumn.OutcomeKind.UNKNOWN, fields.text(HistoryFields.FieldName.WHY));
-            default -> throw new IllegalArgumentException("no outcome is called " + outcome);
+            default -> throw new IllegalArgumentException("unknown outcome: " + outcome);
         }
     }
 
-    private void acknowledged(OutcomeColumn outcomes, int row, OutcomeColumn.OutcomeKind ending) {
+    private void acknowledged(OutcomeColumn outcomes, int row, OutcomeColumn.OutcomeKind outcomeKind) {
         outcomes.acknowledged(
                 row,
-                ending,
+                outcomeKind,
                 fields.optional(HistoryFields.FieldName.VALUE),
                 fields.name(HistoryFields.FieldName.MEMBER),
                 fields.number(HistoryFields.FieldName.EPOCH),

@@ -124,13 +124,13 @@ public record LeadershipView(List<StatusSample> statusSamples) {
         }
         @Nullable String leader = raftSamples.values().iterator().next().leader();
         if (leader == null) {
-            return new NoLeader("nobody leads");
+            return new NoLeader("no leader");
         }
         return new NoLeader(
                 raftSamples.containsKey(leader)
-                        ? "%s is named as leader by %d, a majority is %d"
+                        ? "%s is the leader according to %d, but a majority is %d"
                                 .formatted(leader, supporters(leader, term), majority())
-                        : "%s is still named as leader, and does not answer".formatted(leader));
+                        : "%s is still reported as leader, but does not answer".formatted(leader));
     }
 
     /**

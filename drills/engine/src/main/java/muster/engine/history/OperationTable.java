@@ -193,17 +193,17 @@ final class OperationTable {
     }
 
     Operation get(int row) {
-        CallHeader shared = asked(row);
+        CallHeader header = asked(row);
         int answer = late.get(row);
         return new Operation(
                 id(row),
-                shared.client(),
+                header.client(),
                 process.get(row),
-                shared.kind(),
+                header.kind(),
                 Objects.requireNonNull(texts.text(key.get(row))),
                 texts.text(argument(row)),
                 texts.text(expected.get(row)),
-                shared.endpoint(),
+                header.endpoint(),
                 due.get(row),
                 sent.get(row),
                 done.get(row),

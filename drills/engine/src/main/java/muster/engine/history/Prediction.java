@@ -147,7 +147,7 @@ public sealed interface Prediction {
     /** Describes the prediction, such as "no writes for 0.9–2.1 s, up to 4.1 s if a vote splits". */
     default String describe() {
         return switch (this) {
-            case NoGap none -> "no time without writes (less than %s)".formatted(seconds(none.most()));
+            case NoGap none -> "no write outage (less than %s)".formatted(seconds(none.most()));
             case OneElection election ->
                 "no writes for %.1f–%s, up to %s if a vote splits"
                         .formatted(
@@ -165,7 +165,7 @@ public sealed interface Prediction {
                                 seconds(promotion.ordered()),
                                 seconds(promotion.most().minus(promotion.ordered())));
             case LeaseTaken lease ->
-                "the lease holder's work stops for %.1f–%s, until another server takes it, up to %s if etcd has to elect as well"
+                "the lease holder's work stops for %.1f–%s, until another server takes it, up to %s if etcd needs an election too"
                         .formatted(
                                 lease.least().toMillis() / 1000.0,
                                 seconds(lease.most()),

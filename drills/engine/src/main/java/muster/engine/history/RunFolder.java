@@ -134,12 +134,12 @@ public record RunFolder(Path path) {
                     "muster runs list");
         }
         if (!(entries.getLast().event() instanceof Event.RunEnded)) {
-            doubts.add("the journal has no end: the run was cut off");
+            doubts.add("the journal is incomplete: the run did not finish");
         }
         List<StatusSample> samples = statusSamples(views(), doubts);
         HistoryReader.History history = Files.exists(history()) ? HistoryReader.read(history()) : HistoryReader.none();
         if (history.torn()) {
-            doubts.add("history.jsonl: a torn last line was dropped");
+            doubts.add("history.jsonl: an incomplete last line was ignored");
         }
         List<Evidence> secondary = new SecondaryEvidence(this, began.facts(), entries).read(doubts);
         return new Evidence(began.facts(), entries, history.ops(), history.found(), samples, doubts, secondary);
@@ -158,7 +158,7 @@ public record RunFolder(Path path) {
                 values.add(change.apply(read(file, type, lines)));
             }
             if (lines.torn()) {
-                doubts.add("%s: a torn last line was dropped".formatted(file.getFileName()));
+                doubts.add("%s: an incomplete last line was ignored".formatted(file.getFileName()));
             }
         }
         return values;

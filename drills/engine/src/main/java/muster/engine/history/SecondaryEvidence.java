@@ -41,7 +41,7 @@ final class SecondaryEvidence {
         HistoryReader.History history =
                 Files.exists(folder.history(store)) ? HistoryReader.read(folder.history(store)) : HistoryReader.none();
         if (history.torn()) {
-            doubts.add("%s: a torn last line was dropped"
+            doubts.add("%s: an incomplete last line was ignored"
                     .formatted(folder.history(store).getFileName()));
         }
         List<JournalEntry> own = journal.stream()

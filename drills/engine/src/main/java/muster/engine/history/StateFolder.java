@@ -31,8 +31,7 @@ public record StateFolder(Path path) {
         }
         String home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
-            throw new UserException(
-                    ErrorMessage.of("no-home", "HOME is not set"), "set HOME, or name a folder in MUSTER_STATE_HOME");
+            throw new UserException(ErrorMessage.of("no-home", "HOME is not set"), "set HOME or MUSTER_STATE_HOME");
         }
         return new StateFolder(Path.of(home, ".local", "state", "muster").toAbsolutePath());
     }

@@ -55,7 +55,7 @@ final class StatePermissions {
             throw new UserException(
                     ErrorMessage.of(
                             "state-of-another-user", "the state directory %s belongs to another user", directory),
-                    "run Muster as that user, or name a directory of your own in MUSTER_STATE_HOME");
+                    "run Muster as that user, or set MUSTER_STATE_HOME to a directory of your own");
         }
         Path real = directory.toRealPath();
         List<Path> entries = entries(real);
@@ -75,7 +75,7 @@ final class StatePermissions {
      */
     private void requireUnshared(Path real, List<Path> entries, int user) throws IOException {
         if ((mode(real) & STICKY) != 0) {
-            throw shared("everybody may write there");
+            throw shared("it is writable by all users");
         }
         for (Path entry : entries) {
             if (!isOurs(entry) && (Files.isDirectory(entry, NOFOLLOW_LINKS) || owner(entry, NOFOLLOW_LINKS) != user)) {
@@ -91,7 +91,8 @@ final class StatePermissions {
                         "other users can read the state directory %s, and seem to need it: %s",
                         directory,
                         sign),
-                Suggestion.of("name a directory for Muster alone in MUSTER_STATE_HOME, or: chmod 700 %s", directory));
+                Suggestion.of(
+                        "set MUSTER_STATE_HOME to a directory that only Muster uses, or: chmod 700 %s", directory));
     }
 
     private static List<Path> entries(Path directory) throws IOException {

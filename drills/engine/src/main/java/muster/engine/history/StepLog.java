@@ -103,7 +103,7 @@ public final class StepLog<L> implements AutoCloseable {
                             "%s cannot be written: %s; nothing was changed",
                             folder,
                             e.getMessage()),
-                    "make room there, or set MUSTER_STATE_HOME to another folder",
+                    "free disk space there, or set MUSTER_STATE_HOME to another folder",
                     e);
         }
     }
@@ -130,7 +130,7 @@ public final class StepLog<L> implements AutoCloseable {
             throw new UserException(
                     ErrorMessage.of(
                             "file-not-written", "%s cannot be written: %s", folder.resolve(FILE), e.getMessage()),
-                    "make room there",
+                    "free disk space there",
                     e);
         }
     }

@@ -7,7 +7,7 @@ package muster.engine.history;
  * @param voters several servers, after a number: "voters", "servers"
  * @param leader the server that accepts writes: "leader", "primary"
  * @param follower a server that replicates from the leader: "follower", "standby"
- * @param alone the state of a responding server without a leader: "no leader", "streams nothing"
+ * @param alone the state of a responding server without a leader: "no leader", "not streaming"
  * @param term the number that increases with each new leader: "term", "timeline"
  * @param leads the verb of the leader, before the term: "leads in", "is the primary on"
  * @param behind the unit of replication lag: "entries", "bytes"
@@ -52,7 +52,7 @@ public record Terminology(
             "servers",
             "primary",
             "standby",
-            "streams nothing",
+            "not streaming",
             "timeline",
             "is the primary on",
             "bytes",
@@ -71,10 +71,10 @@ public record Terminology(
             "tenure",
             "holds the scheduler's lease in",
             "entries",
-            "old holder not named",
+            "old holder gone",
             "new holder named",
             "Holders of the scheduler's lease",
-            "no pod got a node",
+            "no pod was scheduled",
             "%s took the lease that its holder no longer renewed");
 
     private static final Terminology CONTROLLERS = new Terminology(
@@ -86,10 +86,10 @@ public record Terminology(
             "tenure",
             "holds the controllers' lease in",
             "entries",
-            "old holder not named",
+            "old holder gone",
             "new holder named",
             "Holders of the controllers' lease",
-            "no controller acted",
+            "no controller made progress",
             "%s took the lease that its holder no longer renewed");
 
     /**

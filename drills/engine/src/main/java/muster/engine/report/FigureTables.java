@@ -21,36 +21,36 @@ final class FigureTables {
 
     private static final int MOST_MISSING = 1_000;
 
-    static Findings.WriteCounts accounts(Evidence evidence, WriteAccounting accounts) {
+    static Findings.WriteCounts accounts(Evidence evidence, WriteAccounting accounting) {
         return new Findings.WriteCounts(
-                accounts.attempted(),
-                accounts.acknowledged().size(),
-                accounts.acknowledgedLate().size(),
-                accounts.acknowledgedLocally().size(),
-                accounts.refused().size(),
-                accounts.unknown().size(),
-                accounts.unknownApplied().size(),
-                accounts.found().size(),
-                accounts.lost().size(),
-                accounts.diverged().size(),
-                accounts.resurrected().size(),
-                accounts.duplicated().size(),
-                ids(accounts.lost()),
-                missing(accounts),
+                accounting.attempted(),
+                accounting.acknowledged().size(),
+                accounting.acknowledgedLate().size(),
+                accounting.acknowledgedLocally().size(),
+                accounting.refused().size(),
+                accounting.unknown().size(),
+                accounting.unknownApplied().size(),
+                accounting.found().size(),
+                accounting.lost().size(),
+                accounting.diverged().size(),
+                accounting.resurrected().size(),
+                accounting.duplicated().size(),
+                ids(accounting.lost()),
+                missing(accounting),
                 evidence.events(Event.Salvaged.class).stream()
                         .map(Event.Salvaged::file)
                         .distinct()
                         .toList(),
-                accounts.readBack());
+                accounting.readBack());
     }
 
     private static List<Long> ids(OperationList calls) {
         return IntStream.range(0, calls.size()).mapToObj(calls::id).toList();
     }
 
-    private static List<Findings.MissingWrite> missing(WriteAccounting accounts) {
-        BitSet diverged = accounts.diverged().ids();
-        return accounts.missing().stream()
+    private static List<Findings.MissingWrite> missing(WriteAccounting accounting) {
+        BitSet diverged = accounting.diverged().ids();
+        return accounting.missing().stream()
                 .limit(MOST_MISSING)
                 .map(op -> missing(op, diverged.get(Math.toIntExact(op.id())) ? "diverged" : "lost"))
                 .toList();
@@ -107,7 +107,7 @@ final class FigureTables {
                 .filter(cost -> !cost.elapsed().isZero())
                 .map(cost -> {
                     double seconds = cost.elapsed().toNanos() / 1e9;
-                    return "own cost: %.0f %% of a processor core and %d MB of memory; %.0f calls and %.0f requests for status a second"
+                    return "Muster's overhead: %.0f %% of a processor core and %d MB of memory; %.0f calls and %.0f status requests per second"
                             .formatted(
                                     100.0
                                             * cost.processor().toNanos()

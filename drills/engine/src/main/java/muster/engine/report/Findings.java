@@ -123,9 +123,9 @@ public record Findings(
             @Nullable String undecided) {
 
         /** The start of the reason if no acknowledgement followed before the load ended. */
-        static final String NOT_OVER = "not over when the load ended";
+        static final String NOT_OVER = "ongoing when the load ended";
 
-        /** True if the gap was not over when the load ended: it lasted longer than {@code leastNanos}. */
+        /** True if the gap was ongoing when the load ended: it lasted longer than {@code leastNanos}. */
         public boolean open() {
             return undecided != null && undecided.startsWith(NOT_OVER);
         }

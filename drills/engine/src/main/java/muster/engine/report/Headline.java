@@ -19,8 +19,9 @@ final class Headline {
 
     private Headline() {}
 
-    static String of(Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounts) {
-        String main = main(evidence, verdicts, outage, accounts);
+    static String of(
+            Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounting) {
+        String main = main(evidence, verdicts, outage, accounting);
         Optional<String> cut = IncompleteRun.why(evidence);
         if (cut.isPresent()) {
             return "%s. Until then: %s".formatted(capital(cut.get()), main);
@@ -33,13 +34,13 @@ final class Headline {
     }
 
     private static String main(
-            Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounts) {
+            Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounting) {
         if (!evidence.events(Event.FaultIneffective.class).isEmpty()) {
-            return "The fault had no effect, so that nothing was rehearsed.";
+            return "The fault had no effect, so nothing was tested.";
         }
         boolean practised = Observation.named(evidence.facts().drill()).isPresent();
         if (!practised && !evidence.events(Event.FaultEndedEarly.class).isEmpty()) {
-            return "The fault did not hold: something else undid it before the drill did.";
+            return "The fault ended early: something else reverted it before the drill did.";
         }
         if (outage.gap().isEmpty()) {
             return outage.writes() == 0
@@ -54,12 +55,12 @@ final class Headline {
         String cost = cost(evidence, outage, outage.gap().get());
         if (inconsistent.isPresent()) {
             return "%s The history is not linearizable. %s; %s."
-                    .formatted(inconsistent.get().why(), cost, survival(evidence, verdicts, accounts));
+                    .formatted(inconsistent.get().why(), cost, survival(evidence, verdicts, accounting));
         }
-        if (!accounts.missing().isEmpty()) {
-            return "%s. %s.".formatted(capital(missing(evidence, verdicts, accounts)), cost);
+        if (!accounting.missing().isEmpty()) {
+            return "%s. %s.".formatted(capital(missing(evidence, verdicts, accounting)), cost);
         }
-        return "%s; %s.".formatted(cost, survival(evidence, verdicts, accounts));
+        return "%s; %s.".formatted(cost, survival(evidence, verdicts, accounting));
     }
 
     private static String cost(Evidence evidence, Outage outage, Gap gap) {
@@ -83,8 +84,8 @@ final class Headline {
                                 Quantities.length(
                                         gap.window().toNanos() - loss.window().toNanos())))
                 .orElseGet(() -> Promotions.first(evidence, gap.window().fromNanos())
-                        .filter(order -> order.atNanos() < gap.window().toNanos())
-                        .map(order -> split(outage, gap, order))
+                        .filter(promotion -> promotion.atNanos() < gap.window().toNanos())
+                        .map(promotion -> split(outage, gap, promotion))
                         .orElseGet(() -> "For %s %s".formatted(outage.length(), stopped)));
     }
 
@@ -92,39 +93,41 @@ final class Headline {
      * Describes an outage with a promotion by the drill. The time before the promotion is the drill's own wait, and not time that the store
      * needed.
      */
-    private static String split(Outage outage, Gap gap, Promotions.PromotionStart order) {
-        return "%s after the order to promote %s a write was acknowledged again; with the time before the order, %s passed without one"
+    private static String split(Outage outage, Gap gap, Promotions.PromotionStart promotion) {
+        return "%s after the promotion of %s began, writes resumed; with the wait before it, the outage lasted %s"
                 .formatted(
-                        Quantities.length(gap.window().toNanos() - order.atNanos()), order.member(), outage.length());
+                        Quantities.length(gap.window().toNanos() - promotion.atNanos()),
+                        promotion.member(),
+                        outage.length());
     }
 
-    private static String survival(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounts) {
-        if (!accounts.readBack()) {
+    private static String survival(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounting) {
+        if (!accounting.readBack()) {
             return "whether every acknowledged write survived was not checked";
         }
-        return accounts.missing().isEmpty()
+        return accounting.missing().isEmpty()
                 ? "every acknowledged write survived"
-                : missing(evidence, verdicts, accounts);
+                : missing(evidence, verdicts, accounting);
     }
 
-    private static String missing(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounts) {
+    private static String missing(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounting) {
         List<String> parts = new ArrayList<>();
-        if (!accounts.diverged().isEmpty()) {
+        if (!accounting.diverged().isEmpty()) {
             parts.add("%s existed only on the losing side, salvaged to %s"
                     .formatted(
-                            Quantities.count(accounts.diverged().size(), "acknowledged write"),
+                            Quantities.count(accounting.diverged().size(), "acknowledged write"),
                             evidence.events(Event.Salvaged.class).stream()
                                     .map(Event.Salvaged::file)
                                     .distinct()
                                     .collect(Collectors.joining(", "))));
         }
-        if (!accounts.lost().isEmpty()) {
+        if (!accounting.lost().isEmpty()) {
             // Writes that a restore had to discard do not count as lost if the check of the restore holds.
             boolean restored = verdicts.stream()
                     .anyMatch(judged -> judged.check().equals("restored-to-snapshot")
                             && judged.verdict().equals("holds"));
-            parts.add(countWithVerb(accounts.lost().size(), "acknowledged write")
-                    + (restored ? " thrown away by the restore" : " lost"));
+            parts.add(countWithVerb(accounting.lost().size(), "acknowledged write")
+                    + (restored ? " discarded by the restore" : " lost"));
         }
         return String.join("; ", parts);
     }

@@ -66,8 +66,8 @@ final class MergedTimeline {
                 addLastWrite(fault, Objects.requireNonNull(fault.injected()));
             }
             if (fault.recovered() != null) {
-                at(fault.recovered().fromNanos(), node, "%s is to be undone".formatted(fault.fault()));
-                add(fault.recovered(), node, "%s is undone".formatted(fault.fault()));
+                at(fault.recovered().fromNanos(), node, "%s is being reverted".formatted(fault.fault()));
+                add(fault.recovered(), node, "%s is reverted".formatted(fault.fault()));
             }
         }
     }
@@ -88,7 +88,7 @@ final class MergedTimeline {
                             acknowledgedWrites.getLast().sentNanos(),
                             acknowledgedWrites.getLast().returnNanos()),
                     fault.member(),
-                    "the last of %s that it acknowledged while %s was held"
+                    "the last of %s that it acknowledged while %s was active"
                             .formatted(Quantities.count(acknowledgedWrites.size(), "write"), fault.fault()));
         }
     }
@@ -135,9 +135,9 @@ final class MergedTimeline {
         if (outage.noticeable()) {
             Gap gap = outage.gap().orElseThrow();
             long from = gap.window().fromNanos();
-            at(from, store, "from here on no write is acknowledged by any member, for %s".formatted(outage.length()));
+            at(from, store, "write outage begins: no member acknowledges a write for %s".formatted(outage.length()));
             if (!gap.open()) {
-                add(gap.ended(), store, "a write is acknowledged again");
+                add(gap.ended(), store, "write outage ends");
             }
         }
         if (ledByEtcd(of)) {

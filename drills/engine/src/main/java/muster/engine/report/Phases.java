@@ -105,7 +105,7 @@ final class Phases {
         LeaderChange leaderChange = new LeaderChange(evidence, zeroNanos);
         Optional<LeadershipView.AgreedLeader> old = leaderChange.before();
         if (old.isEmpty()) {
-            String why = "undecided: there was no one %s before the fault".formatted(terms.leader());
+            String why = "undecided: there was no single %s before the fault".formatted(terms.leader());
             notReached(terms.leaderLost(), why);
             notReached(terms.agreed(), why);
             return;
@@ -124,11 +124,11 @@ final class Phases {
         String leader = "%s in %s %d"
                 .formatted(old.get().leader(), terms.term(), old.get().term());
         if (leaderLost.isPresent()) {
-            reached(terms.leaderLost(), leaderLost.get(), "no %s named %s any more".formatted(terms.member(), leader));
+            reached(terms.leaderLost(), leaderLost.get(), "no %s still reported %s".formatted(terms.member(), leader));
         } else {
             notReached(
                     terms.leaderLost(),
-                    "undecided: a %s named %s until it was last asked".formatted(terms.member(), leader));
+                    "undecided: a %s still reported %s at its last poll".formatted(terms.member(), leader));
         }
         if (next.isPresent()) {
             reached(terms.agreed(), next.get().at(), successor(next.get()));
@@ -139,7 +139,7 @@ final class Phases {
 
     private String successor(LeaderChange.Successor next) {
         return Promotions.elects(evidence)
-                ? "a majority named %s in %s %d".formatted(next.leader(), terms.term(), next.term())
+                ? "a majority reported %s in %s %d".formatted(next.leader(), terms.term(), next.term())
                 : "%s reported that it is out of recovery, on timeline %d".formatted(next.leader(), next.term());
     }
 
@@ -152,8 +152,7 @@ final class Phases {
             reached(
                     "promotion ordered",
                     new Interval(order.atNanos(), order.atNanos()),
-                    "%s, by this drill; the time before it is the drill's own waiting, in place of detection"
-                            .formatted(order.member()));
+                    "%s, by this drill, whose wait before it stands for failure detection".formatted(order.member()));
         });
     }
 

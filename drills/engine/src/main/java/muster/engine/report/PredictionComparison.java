@@ -22,13 +22,13 @@ final class PredictionComparison {
 
     private static String fits(Prediction prediction, Gap gap) {
         return switch (prediction) {
-            case Prediction.NoGap none -> within(gap, none.most(), "as predicted: no time without writes");
+            case Prediction.NoGap none -> within(gap, none.most(), "as predicted: no write outage");
             case Prediction.OneElection election -> fits(election, gap);
-            case Prediction.Handover handover -> within(gap, handover.most(), "within what was predicted");
+            case Prediction.Handover handover -> within(gap, handover.most(), "within the prediction");
             case Prediction.UntilRecovery until ->
                 shorter(gap, until.held())
                         ? "shorter than predicted"
-                        : within(gap, until.most(), "within what was predicted");
+                        : within(gap, until.most(), "within the prediction");
             case Prediction.LeaseTaken lease ->
                 shorter(gap, lease.least())
                         ? "shorter than predicted"
@@ -36,9 +36,9 @@ final class PredictionComparison {
                                 gap,
                                 lease.mostWithElection(),
                                 gap.mostNanos() <= lease.most().toNanos()
-                                        ? "within what was predicted"
-                                        : "within what was predicted for an etcd that has to elect as well");
-            case Prediction.Promotion promotion -> within(gap, promotion.most(), "within what was predicted");
+                                        ? "within the prediction"
+                                        : "within the prediction, with an etcd election");
+            case Prediction.Promotion promotion -> within(gap, promotion.most(), "within the prediction");
         };
     }
 

@@ -19,19 +19,19 @@ final class PromotionTable {
     private final Evidence evidence;
     private final OperationList wrote;
     private final BitSet missing;
-    private String settings = "its own settings";
+    private String settings = "unchanged";
     private long sinceNanos;
 
-    private PromotionTable(Evidence evidence, WriteAccounting accounts) {
+    private PromotionTable(Evidence evidence, WriteAccounting accounting) {
         this.evidence = evidence;
         OperationList calls = evidence.calls();
         wrote = calls.where(calls::wrote);
-        missing = accounts.missing().ids();
+        missing = accounting.missing().ids();
     }
 
     /** Returns the rows; none if the drill started fewer than two promotions, because a single one is covered by the rest of the report. */
-    static List<Findings.Round> of(Evidence evidence, WriteAccounting accounts) {
-        List<Findings.Round> rounds = new PromotionTable(evidence, accounts).rounds();
+    static List<Findings.Round> of(Evidence evidence, WriteAccounting accounting) {
+        List<Findings.Round> rounds = new PromotionTable(evidence, accounting).rounds();
         return rounds.size() > 1 ? rounds : List.of();
     }
 

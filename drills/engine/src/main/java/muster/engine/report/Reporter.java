@@ -44,11 +44,11 @@ public final class Reporter {
                 checks(drill).stream().map(check -> judged(check, evidence)).toList();
         Optional<Interval> fault =
                 evidence.faultWindow().or(() -> InferredFault.of(evidence).map(InferredFault::window));
-        WriteAccounting accounts = WriteAccounting.of(evidence);
+        WriteAccounting accounting = WriteAccounting.of(evidence);
         Outage outage = Outage.of(evidence);
         List<String> unrecovered = UnrecoveredFaults.remedies(evidence, closedFaults);
         Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.workload(), evidence);
-        String headline = Headline.of(evidence, verdicts, outage, accounts);
+        String headline = Headline.of(evidence, verdicts, outage, accounting);
         Findings findings = new Findings(
                 Findings.SCHEMA,
                 ExitCode.of(evidence, verdicts, unrecovered),
@@ -61,14 +61,14 @@ public final class Reporter {
                 Phases.of(evidence, outage),
                 GapTable.of(evidence),
                 TrafficTable.longestCall(evidence).orElse(null),
-                FigureTables.accounts(evidence, accounts),
+                FigureTables.accounts(evidence, accounting),
                 FigureTables.elections(evidence),
                 PredictionComparison.of(evidence, outage),
                 FigureTables.instrument(evidence),
                 MemberLanes.of(evidence),
                 TrafficTable.of(evidence),
                 throughput.orElse(null),
-                PromotionTable.of(evidence, accounts),
+                PromotionTable.of(evidence, accounting),
                 SecondaryResults.of(evidence),
                 MergedTimeline.of(evidence, fault.map(Interval::fromNanos).orElse(0L)),
                 unrecovered,

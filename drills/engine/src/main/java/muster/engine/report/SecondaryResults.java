@@ -73,7 +73,7 @@ final class SecondaryResults {
     private static String shares(Evidence secondary) {
         List<String> hit = hit(secondary);
         if (hit.isEmpty()) {
-            return "none of its members was on a node that was hit";
+            return "none of its members was on an affected node";
         }
         String leader = Terminology.of(secondary.facts().store()).leader();
         return hit.stream()

@@ -60,7 +60,7 @@ final class Journal implements Consumer<Event>, AutoCloseable {
             subscriber.accept(entry);
             return true;
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a subscriber of the journal failed and is dropped", e);
+            LOG.log(Level.WARNING, "a subscriber of the journal failed and was removed", e);
             return false;
         }
     }

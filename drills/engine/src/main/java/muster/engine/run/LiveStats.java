@@ -84,7 +84,7 @@ public final class LiveStats {
         try {
             listener.accept(op);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a listener to the calls failed and is dropped", e);
+            LOG.log(Level.WARNING, "a listener for calls failed and was removed", e);
             listeners.remove(listener);
         }
     }

@@ -85,13 +85,13 @@ final class ManualFailoverEstimator {
         if (waits(faultGroup)) {
             Duration held = inner(faultGroup).length();
             return new Planner.ImpactEstimate(
-                    whole + "takes the synchronous standby: writes WILL wait until it is back" + turn,
+                    whole + "affects the synchronous standby: writes WILL wait until it is back" + turn,
                     true,
                     new Prediction.UntilRecovery(held, held.plus(RESTART)));
         }
         if (promoted.isPresent()) {
             return new Planner.ImpactEstimate(
-                    "%spromotes a second primary beside %s: both WILL take writes, and those of one side will be discarded%s"
+                    "%spromotes a second primary beside %s: both WILL accept writes, and those of one side will be discarded%s"
                             .formatted(whole, primary, turn),
                     true,
                     new Prediction.Handover(PROMOTION));
@@ -101,14 +101,14 @@ final class ManualFailoverEstimator {
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         return new Planner.ImpactEstimate(
-                "%sleaves the primary %s as it is%s".formatted(whole, primary, turn),
+                "%sdoes not affect the primary %s%s".formatted(whole, primary, turn),
                 false,
                 new Prediction.NoGap(Prediction.NO_GAP_LIMIT.plus(slower)));
     }
 
     private Planner.ImpactEstimate withoutPrimary(Step.Inject taking, String whole, String turn) {
         Optional<Duration> promoted = promotion(taking.steps());
-        String takes = "%stakes the primary %s: writes WILL stop".formatted(whole, primary);
+        String takes = "%saffects the primary %s: writes WILL stop".formatted(whole, primary);
         Duration dying = shutdownTime(taking.fault());
         if (promoted.isEmpty()) {
             return new Planner.ImpactEstimate(

@@ -54,7 +54,7 @@ public final class Planner {
             return plan(
                     drill,
                     "",
-                    new ImpactEstimate("nothing is broken", false, new Prediction.NoGap()),
+                    new ImpactEstimate("no fault is injected", false, new Prediction.NoGap()),
                     List.of(),
                     List.of());
         }
@@ -87,7 +87,7 @@ public final class Planner {
         String text = actions.stream().map(Action::id).distinct().collect(Collectors.joining(", "));
         boolean changes = actions.stream().anyMatch(action -> !(action instanceof Action.Snapshot));
         return new ImpactEstimate(
-                "no fault; this orders %s on a healthy cluster".formatted(text), changes, new Prediction.NoGap());
+                "no fault; this performs %s on a healthy cluster".formatted(text), changes, new Prediction.NoGap());
     }
 
     private static List<Action> actions(List<Step> steps) {
@@ -103,9 +103,9 @@ public final class Planner {
     }
 
     /** Adds what fails together with the targets, besides the members themselves. */
-    private ImpactEstimate withBlastRadius(ImpactEstimate verdict, Drill drill, LeadershipView view) {
+    private ImpactEstimate withBlastRadius(ImpactEstimate estimate, Drill drill, LeadershipView view) {
         TargetResolver targets = new TargetResolver(site.members());
-        StringBuilder arithmetic = new StringBuilder(verdict.arithmetic());
+        StringBuilder arithmetic = new StringBuilder(estimate.arithmetic());
         drill.injects().stream()
                 .flatMap(inject -> targets.resolve(inject.target(), view).stream()
                         .map(member -> inject.fault().resolve(member, List.of(member))))
@@ -114,7 +114,7 @@ public final class Planner {
                 .distinct()
                 .forEach(blastRadius ->
                         arithmetic.append(" (").append(blastRadius).append(")"));
-        return new ImpactEstimate(arithmetic.toString(), verdict.exceeds(), verdict.prediction());
+        return new ImpactEstimate(arithmetic.toString(), estimate.exceeds(), estimate.prediction());
     }
 
     private void nodeFault(Step.Inject inject, LeadershipView view, List<Plan.PlannedFault> faults, Set<String> taken) {
@@ -140,10 +140,10 @@ public final class Planner {
      * Adds a warning for a site whose nodes are reached through the cluster that loses its quorum. There, only the nodes' own recovery
      * timers can revert the faults.
      */
-    private ImpactEstimate leftAlone(ImpactEstimate verdict, List<Plan.PlannedFault> faults) {
+    private ImpactEstimate leftAlone(ImpactEstimate estimate, List<Plan.PlannedFault> faults) {
         Duration most = site.maxUnattended().orElse(null);
-        if (most == null || !verdict.exceeds() || faults.isEmpty()) {
-            return verdict;
+        if (most == null || !estimate.exceeds() || faults.isEmpty()) {
+            return estimate;
         }
         Duration longest = faults.stream()
                 .map(Plan.PlannedFault::recoversWithin)
@@ -160,16 +160,16 @@ public final class Planner {
                     "shorten the drill's \"for\", or access the nodes by ssh: muster site add NAME --ssh CONFIG");
         }
         return new ImpactEstimate(
-                "%s; the nodes are reached through the API, which goes too: they recover by themselves after %d s at the latest, and until the API is back nothing is proved clean"
-                        .formatted(verdict.arithmetic(), longest.toSeconds()),
+                "%s; the nodes are reached through the API, which fails too: they recover by themselves after %d s at the latest, and recovery cannot be verified until the API is back"
+                        .formatted(estimate.arithmetic(), longest.toSeconds()),
                 true,
-                verdict.prediction());
+                estimate.prediction());
     }
 
     /** Returns the highest impact of several consecutive faults. Each one is recovered before the next, so their impacts do not add up. */
     private static ImpactEstimate worst(List<ImpactEstimate> verdicts) {
         return verdicts.stream()
-                .max(Comparator.comparing(verdict -> verdict.prediction().allowed()))
+                .max(Comparator.comparing(estimate -> estimate.prediction().allowed()))
                 .orElseThrow();
     }
 
@@ -179,7 +179,7 @@ public final class Planner {
     private Plan plan(
             Drill drill,
             String leader,
-            ImpactEstimate verdict,
+            ImpactEstimate estimate,
             List<Plan.PlannedFault> faults,
             List<Plan.PlannedAction> plannedActions) {
         return new Plan(
@@ -189,9 +189,9 @@ public final class Planner {
                 site.name(),
                 site.members(),
                 leader,
-                verdict.arithmetic(),
-                verdict.exceeds(),
-                verdict.prediction(),
+                estimate.arithmetic(),
+                estimate.exceeds(),
+                estimate.prediction(),
                 faults,
                 plannedActions,
                 drill.length());
@@ -205,7 +205,7 @@ public final class Planner {
         Quorum left = new Quorum(whole.voters(), whole.voters() - taken.size());
         boolean recovers = first.steps().stream()
                 .anyMatch(step -> step instanceof Step.Perform action && action.action() instanceof Action.Recover);
-        String arithmetic = "%s, quorum %d, tolerates %d; this takes %d%s%s%s"
+        String arithmetic = "%s, quorum %d, tolerates %d; this drill affects %d%s%s%s"
                 .formatted(
                         whole.voters() == 1 ? "1 voter" : whole.voters() + " voters",
                         whole.needed(),
@@ -213,7 +213,7 @@ public final class Planner {
                         taken.size(),
                         faultGroups > 1 ? " at a time" : "",
                         first.fault() instanceof QuotaFull ? " and fills every member's database" : "",
-                        recovers ? ", until the drill has recovered what is left" : "");
+                        recovers ? ", until the drill has rebuilt the cluster" : "");
         boolean leased = Terminology.of(drill.store()).leased();
         Prediction prediction = !left.held() || first.fault() instanceof QuotaFull
                 ? untilRecovered(first)

@@ -56,9 +56,9 @@ final class ProcedureRunner implements Procedure.ProgressListener {
     }
 
     @Override
-    public void begins(String word, String text) {
+    public void begins(String name, String text) {
         steps++;
-        note(new Event.StepStarted(inner(), word, text));
+        note(new Event.StepStarted(inner(), name, text));
     }
 
     @Override

@@ -62,8 +62,7 @@ final class Redundancy {
         earlierLeader = leader;
         List<String> behind = behind(raftSamples, before);
         return behind.isEmpty()
-                ? new State(
-                        true, "%d of %d %s, nothing behind".formatted(members.size(), members.size(), terms.voters()))
+                ? new State(true, "%d of %d %s, no lag".formatted(members.size(), members.size(), terms.voters()))
                 : new State(false, String.join(", ", behind));
     }
 

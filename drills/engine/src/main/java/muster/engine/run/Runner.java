@@ -154,7 +154,7 @@ public final class Runner {
     }
 
     private UserException untouched(InterruptedException cause) {
-        String what = "cancelled before anything was touched";
+        String what = "cancelled before anything was changed";
         String name = signal.get();
         if (name != null) {
             return UserException.interrupted(
@@ -291,7 +291,7 @@ public final class Runner {
                         recording.journal(),
                         recording.clock(),
                         request.unannounced());
-                StepRunner timeline = new StepRunner(
+                StepRunner stepRunner = new StepRunner(
                         injectionContext,
                         Terminology.of(store.name()),
                         liveStats,
@@ -303,7 +303,7 @@ public final class Runner {
                             secondaries.check();
                             flusher.check();
                         });
-                perform(request, timeline, recording);
+                perform(request, stepRunner, recording);
                 load.drain();
                 secondaries.drain();
                 recording.journal().accept(cost.stop());
@@ -317,12 +317,12 @@ public final class Runner {
         }
     }
 
-    private void perform(RunRequest request, StepRunner timeline, RunRecording recording) throws IOException {
+    private void perform(RunRequest request, StepRunner stepRunner, RunRecording recording) throws IOException {
         try {
             if (signal.get() != null || stopped.get() != null) {
                 throw new InterruptedException();
             }
-            timeline.play(request.drill().timeline(), request.armed());
+            stepRunner.play(request.drill().timeline(), request.armed());
         } catch (InterruptedException e) {
             String why = stopped.get();
             String name = signal.get();

@@ -100,7 +100,7 @@ final class SalvageCollector {
         }
         if (!export.lost().isEmpty()) {
             events.add(new Event.RunFailed(
-                    "%s had committed changes that no salvage has, only the copy of its data in %s: %s"
+                    "%s had committed changes that were not salvaged; they remain only in the copy of its data in %s: %s"
                             .formatted(server.name(), copy, String.join("; ", export.lost()))));
         }
         return events;

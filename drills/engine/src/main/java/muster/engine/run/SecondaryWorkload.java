@@ -41,13 +41,13 @@ final class SecondaryWorkload implements AutoCloseable {
     private final Journal journal;
     private final HistoryLog history;
     private final ChecksummedLog views;
-    private final WorkloadRecord note;
+    private final WorkloadRecord workloadRecord;
     private @Nullable LoadGenerator load;
     private @Nullable StatusPoller poller;
     private long shed;
 
     /**
-     * @param note the record of the data that it writes; closed together with this object
+     * @param workloadRecord the record of the data that it writes; closed together with this object
      */
     SecondaryWorkload(
             SecondaryStore secondary,
@@ -55,13 +55,13 @@ final class SecondaryWorkload implements AutoCloseable {
             RunFolder folder,
             RunClock clock,
             Journal journal,
-            WorkloadRecord note)
+            WorkloadRecord workloadRecord)
             throws IOException {
         this.secondary = secondary;
         this.run = run;
         this.clock = clock;
         this.journal = journal;
-        this.note = note;
+        this.workloadRecord = workloadRecord;
         this.history = HistoryLog.create(folder.history(store().name()));
         this.views = ChecksummedLog.open(folder.views(store().name()));
     }
@@ -131,7 +131,7 @@ final class SecondaryWorkload implements AutoCloseable {
             journal.accept(new Event.SecondaryReadBack(store().name(), found.size(), shed));
             Store.Removal removal = store().remove(run, limit);
             if (removal.left() == 0) {
-                note.forget();
+                workloadRecord.forget();
             }
             journal.accept(new Event.SecondaryRemoved(store().name(), removal.keys(), removal.left()));
         } catch (ClusterException e) {
@@ -144,7 +144,7 @@ final class SecondaryWorkload implements AutoCloseable {
     @Override
     public void close() throws IOException {
         rest();
-        try (note;
+        try (workloadRecord;
                 views;
                 history) {
             force();

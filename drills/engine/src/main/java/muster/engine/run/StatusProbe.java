@@ -36,7 +36,7 @@ public final class StatusProbe {
             }
             return new LeadershipView(samples);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("looking at a member must not fail", e.getCause());
+            throw new IllegalStateException("polling a member must not fail", e.getCause());
         }
     }
 }

@@ -46,7 +46,7 @@ final class StepRunner {
     private final LiveStats liveStats;
     private final BooleanSupplier warm;
     private final BooleanSupplier finished;
-    private final RecordingCheck alarm;
+    private final RecordingCheck recordingCheck;
     private final ActionRunner actionRunner;
     private final Deque<Member> hit = new ArrayDeque<>();
     private final Terminology terms;
@@ -63,13 +63,13 @@ final class StepRunner {
             LiveStats liveStats,
             BooleanSupplier warm,
             BooleanSupplier finished,
-            RecordingCheck alarm) {
+            RecordingCheck recordingCheck) {
         this.terms = terms;
         this.warm = warm;
         this.finished = finished;
         this.injectionContext = injectionContext;
         this.liveStats = liveStats;
-        this.alarm = alarm;
+        this.recordingCheck = recordingCheck;
         this.actionRunner = new ActionRunner(injectionContext, liveStats);
     }
 
@@ -178,7 +178,7 @@ final class StepRunner {
             }
             closeAll(open);
         }
-        note(new Event.StepEnded(place, "%s healed".formatted(names)));
+        note(new Event.StepEnded(place, "%s recovered".formatted(names)));
     }
 
     /**
@@ -292,7 +292,7 @@ final class StepRunner {
     private void pauseUntil(long untilNanos) throws InterruptedException {
         while (true) {
             try {
-                alarm.check();
+                recordingCheck.check();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

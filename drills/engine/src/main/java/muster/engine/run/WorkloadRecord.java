@@ -28,12 +28,12 @@ public final class WorkloadRecord implements AutoCloseable {
 
     private final Path file;
     private final RandomAccessFile open;
-    private final KeyLocation note;
+    private final KeyLocation location;
 
-    private WorkloadRecord(Path file, RandomAccessFile open, KeyLocation note) {
+    private WorkloadRecord(Path file, RandomAccessFile open, KeyLocation location) {
         this.file = file;
         this.open = open;
-        this.note = note;
+        this.location = location;
     }
 
     /**
@@ -57,8 +57,9 @@ public final class WorkloadRecord implements AutoCloseable {
      *
      * @throws UserException if it cannot be written; the run must not write any keys then
      */
-    static WorkloadRecord begin(StateFolder state, KeyLocation note) {
-        Path file = state.workloads().resolve("%s.%s.json".formatted(note.run().replace('/', '@'), note.store()));
+    static WorkloadRecord begin(StateFolder state, KeyLocation location) {
+        Path file =
+                state.workloads().resolve("%s.%s.json".formatted(location.run().replace('/', '@'), location.store()));
         try {
             Files.createDirectories(state.workloads());
             RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw");
@@ -70,10 +71,10 @@ public final class WorkloadRecord implements AutoCloseable {
                             "start again in a second");
                 }
                 // A channel would fail here after Ctrl-C, as if the file were broken.
-                open.write((Codec.write(note) + "\n").getBytes(StandardCharsets.UTF_8));
+                open.write((Codec.write(location) + "\n").getBytes(StandardCharsets.UTF_8));
                 open.getFD().sync();
                 noted = true;
-                return new WorkloadRecord(file, open, note);
+                return new WorkloadRecord(file, open, location);
             } finally {
                 if (!noted) {
                     open.close();
@@ -93,20 +94,20 @@ public final class WorkloadRecord implements AutoCloseable {
         if (!Files.isDirectory(state.workloads())) {
             return List.of();
         }
-        List<WorkloadRecord> left = new ArrayList<>();
+        List<WorkloadRecord> workloadRecord = new ArrayList<>();
         try (Stream<Path> files = Files.list(state.workloads())) {
             for (Path file : files.sorted().toList()) {
-                left(file).ifPresent(left::add);
+                left(file).ifPresent(workloadRecord::add);
             }
         } catch (IOException e) {
             throw unusable(state.workloads(), e);
         }
-        return left;
+        return workloadRecord;
     }
 
     /** The location of the keys. */
     public KeyLocation note() {
-        return note;
+        return location;
     }
 
     /** Deletes the record, because the keys or their store no longer exist. */
@@ -143,9 +144,9 @@ public final class WorkloadRecord implements AutoCloseable {
                 Files.deleteIfExists(file);
                 return Optional.empty();
             }
-            KeyLocation note = Codec.read(KeyLocation.class, text.strip());
+            KeyLocation location = Codec.read(KeyLocation.class, text.strip());
             taken = true;
-            return Optional.of(new WorkloadRecord(file, open, note));
+            return Optional.of(new WorkloadRecord(file, open, location));
         } catch (IllegalArgumentException e) {
             throw unusable(file, e);
         } finally {

@@ -28,8 +28,8 @@ class AvailabilityChecksTest {
         return members()
                 .killed(1, "m1", 1_000)
                 .killed(2, "m2", 1_100)
-                .healed(2, 3_000)
-                .healed(1, 3_100)
+                .recovered(2, 3_000)
+                .recovered(1, 3_100)
                 .steadyWrites(0, 1_000, 10);
     }
 
@@ -67,7 +67,7 @@ class AvailabilityChecksTest {
                 new WritesStop(),
                 quorumLost().refused("m3", 2_000, 2_001).ended(4_000).build(),
                 "10 are needed");
-        undecided(new WritesStop(), outage().ended(5_000).build(), "No majority was proved dead");
+        undecided(new WritesStop(), outage().ended(5_000).build(), "Neither a quorum loss");
     }
 
     @Test
@@ -92,7 +92,7 @@ class AvailabilityChecksTest {
                 .event(1_000, new Event.FaultIntended(1, WriteOutage.QUOTA_FULL, "m1", "n1", "free m1"))
                 .event(1_090, new Event.FaultInjected(1, new Interval(1_000 * MILLI, 1_090 * MILLI)))
                 .event(1_095, new Event.FaultVerified(1, new Interval(1_090 * MILLI, 1_095 * MILLI), "refused"))
-                .healed(1, 3_000);
+                .recovered(1, 3_000);
     }
 
     @Test
@@ -112,12 +112,12 @@ class AvailabilityChecksTest {
         undecided(
                 new LocalReadsAnswer(),
                 quorumLost().localRead("m3", 500, true).ended(4_000).build(),
-                "m3 was not asked");
+                "m3 received no local read");
     }
 
     /** m2 is down from 1 s to 3 s. Each member gets ten local reads a second; m2 answers none from 1 s until the given time. */
     private static EvidenceBuilder pods(long silentUntilMillis) {
-        EvidenceBuilder asked = members().stalled(0).killed(1, "m2", 1_000).healed(1, 3_000);
+        EvidenceBuilder asked = members().stalled(0).killed(1, "m2", 1_000).recovered(1, 3_000);
         for (long at = 500; at < 4_000; at += 100) {
             asked.localRead("m1", at, true)
                     .localRead("m2", at, at < 1_000 || at >= silentUntilMillis)
@@ -141,12 +141,12 @@ class AvailabilityChecksTest {
                 members()
                         .stalled(0)
                         .killed(1, "m2", 1_000)
-                        .healed(1, 3_000)
+                        .recovered(1, 3_000)
                         .localRead("m1", 2_000, true)
                         .localRead("m2", 2_000, true)
                         .ended(4_000)
                         .build(),
-                "m3 was not asked");
+                "m3 received no local read");
         undecided(check, pods(1_300).localRead("m1", 4_900, true).ended(5_000).build(), "cannot be determined");
     }
 
@@ -156,7 +156,7 @@ class AvailabilityChecksTest {
                 .op(wrote(10, "m1", "old", 500))
                 .killed(1, "m1", 1_000)
                 .op(wrote(11, "m2", "new", 1_500))
-                .healed(1, 3_000);
+                .recovered(1, 3_000);
     }
 
     private static Operation wrote(long id, String endpoint, String value, long atMillis) {
@@ -219,7 +219,7 @@ class AvailabilityChecksTest {
                         .op(readLocally(14, "m1", "old", 3_500))
                         .ended(4_000)
                         .build(),
-                "m1 was not asked");
+                "m1 received no local read");
         undecided(new StaleLocalReads(), members().ended(4).build(), "No fault took effect");
     }
 }

@@ -24,7 +24,7 @@ class BaselineTest {
     private static EvidenceBuilder follower() {
         return EvidenceBuilder.members(3)
                 .killed(1, "m1", 2_000)
-                .healed(1, 4_000)
+                .recovered(1, 4_000)
                 .stalled(3)
                 .ended(6_000);
     }
@@ -118,7 +118,7 @@ class BaselineTest {
 
         unsteady(
                 judge(new StalenessBound(Duration.ofMillis(500)), builder),
-                "a local read returned what had been overwritten 749 ms before; 500 ms was allowed");
+                "a local read returned a value that was overwritten 749 ms before; 500 ms was allowed");
         assertThat(judge(new StalenessBound(Duration.ofMillis(800)), builder).measured())
                 .startsWith("0 of 40 stale");
     }

@@ -24,7 +24,7 @@ final class CheckFixtures {
                 .refusedWrites(1_000, 2_000, 10)
                 .steadyWrites(2_000, 5_000, 10)
                 .killed(1, "m1", 1_000)
-                .healed(1, 3_000)
+                .recovered(1, 3_000)
                 .stalled(3);
     }
 

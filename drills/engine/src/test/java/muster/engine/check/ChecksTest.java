@@ -43,7 +43,7 @@ class ChecksTest {
         broken(
                 new WriteGap(new DurationLimit.Predicted()),
                 none,
-                "what was done last before it ended: kill of m1, from 1.000 s on");
+                "last step before it ended: kill of m1, from 1.000 s on");
     }
 
     @Test
@@ -53,7 +53,7 @@ class ChecksTest {
                 .refusedWrites(3_100, 3_800, 10)
                 .steadyWrites(3_800, 5_000, 10)
                 .killed(1, "m1", 1_000)
-                .healed(1, 3_000)
+                .recovered(1, 3_000)
                 .stalled(3)
                 .predicts(new Prediction.NoGap())
                 .ended(5_100)
@@ -61,12 +61,12 @@ class ChecksTest {
         broken(
                 new WriteGap(new DurationLimit.Predicted()),
                 late,
-                "what was done last before it ended: the recovery of kill of m1, from 3.000 s on");
+                "last step before it ended: the recovery of kill of m1, from 3.000 s on");
     }
 
     @Test
     void writeGap_isUndecidedWhenErrorRangeIncludesLimit() {
-        undecided(new WriteGap(millis(1_010)), outage().ended(5_100).build(), "cannot be determined");
+        undecided(new WriteGap(millis(1_010)), outage().ended(5_100).build(), "may or may not exceed");
     }
 
     @Test
@@ -74,7 +74,7 @@ class ChecksTest {
         Evidence sparse = members()
                 .steadyWrites(0, 5_000, 400)
                 .killed(1, "m1", 1_000)
-                .healed(1, 2_500)
+                .recovered(1, 2_500)
                 .stalled(3)
                 .ended(5_100)
                 .build();
@@ -119,7 +119,7 @@ class ChecksTest {
                         .ended(5_100)
                         .build(),
                 "m3 died");
-        undecided(new WriteGap(millis(1_500)), outage().build(), "the run was cut off");
+        undecided(new WriteGap(millis(1_500)), outage().build(), "the run did not finish");
         broken(new WriteGap(millis(900)), outage().build(), "acknowledged at 0.991 s");
     }
 
@@ -186,9 +186,9 @@ class ChecksTest {
                 .ended(1_200)
                 .build();
         holds(new LostWrites(0), evidence, "0 of 1");
-        WriteAccounting accounts = WriteAccounting.of(evidence);
-        assertThat(accounts.unknown()).hasSize(2);
-        assertThat(accounts.unknownApplied()).hasSize(1);
+        WriteAccounting accounting = WriteAccounting.of(evidence);
+        assertThat(accounting.unknown()).hasSize(2);
+        assertThat(accounting.unknownApplied()).hasSize(1);
     }
 
     /** Four acknowledged writes, the last with a warning. The store has only the first; the second was salvaged from m1. */
@@ -206,12 +206,12 @@ class ChecksTest {
     @Test
     void writeOnLosingSideOnly_countsAsDiverged() {
         Evidence evidence = diverged().build();
-        WriteAccounting accounts = WriteAccounting.of(evidence);
-        assertThat(accounts.acknowledged()).hasSize(3);
-        assertThat(accounts.acknowledgedLocally()).extracting(Operation::id).containsExactly(3L);
-        assertThat(accounts.found()).extracting(Operation::id).containsExactly(0L);
-        assertThat(accounts.diverged()).extracting(Operation::id).containsExactly(1L);
-        assertThat(accounts.lost()).extracting(Operation::id).containsExactly(2L, 3L);
+        WriteAccounting accounting = WriteAccounting.of(evidence);
+        assertThat(accounting.acknowledged()).hasSize(3);
+        assertThat(accounting.acknowledgedLocally()).extracting(Operation::id).containsExactly(3L);
+        assertThat(accounting.found()).extracting(Operation::id).containsExactly(0L);
+        assertThat(accounting.diverged()).extracting(Operation::id).containsExactly(1L);
+        assertThat(accounting.lost()).extracting(Operation::id).containsExactly(2L, 3L);
         broken(
                 new LostWrites(1),
                 evidence,
@@ -219,7 +219,7 @@ class ChecksTest {
         assertThat(new LostWrites(1).evaluate(evidence).why())
                 .isEqualTo("2 of 3 acknowledged writes are not in the store"
                         + " (1 of them existed only on the losing side, and was salvaged)."
-                        + " Of 1 acknowledged with a warning, which promises less, 1 is not in the store.");
+                        + " Of 1 acknowledged with a warning (not replicated), 1 is not in the store.");
         holds(new LostWrites(2), evidence, "2 of 3");
     }
 
@@ -292,17 +292,17 @@ class ChecksTest {
     void elections_areUndecidedWithRareSamplesOrNoLeader() {
         Evidence seldom =
                 members().says("m1", "m1", 4, 0, 2_000, 200).ended(2_000).build();
-        undecided(new Elections(2), seldom, "m1 was asked every 200 ms");
+        undecided(new Elections(2), seldom, "m1 was polled every 200 ms");
         undecided(
                 new Elections(2),
                 members().says("m1", null, 4, 0, 500, 25).ended(600).build(),
-                "ever named a leader");
+                "No member reported a leader");
     }
 
     @Test
     void elections_needFrequentSamplesOfMajorityOnly() {
         EvidenceBuilder one = members().says("m1", "m1", 4, 0, 2_000, 1_000).says("m2", "m1", 4, 0, 2_000, 25);
-        undecided(new Elections(0), one.ended(2_000).build(), "m1 was asked every 1.00 s");
+        undecided(new Elections(0), one.ended(2_000).build(), "m1 was polled every 1.00 s");
 
         EvidenceBuilder two = members()
                 .says("m1", "m1", 4, 0, 2_000, 1_000)

@@ -91,7 +91,7 @@ class ReplicaChecksTest {
         broken(
                 new BrokenGuarantees(Set.of(Guarantee.READ_YOUR_WRITES)),
                 ended(faithful()),
-                "read-your-writes was broken by none of 24 reads.");
+                "read-your-writes was violated by none of 24 reads.");
     }
 
     @Test
@@ -104,7 +104,7 @@ class ReplicaChecksTest {
         for (int i = 0; i < 12; i++) {
             told.read(1, "x", null, "p2", i * 10L);
         }
-        undecided(new SessionGuarantees(), ended(told), "No read was made that could have broken read-your-writes");
+        undecided(new SessionGuarantees(), ended(told), "No read tested read-your-writes");
         undecided(new SessionGuarantees(), ended(faithful().write(1, "x", "x0", 9_000)), "A value was written twice");
     }
 
@@ -157,12 +157,12 @@ class ReplicaChecksTest {
                 new BankInvariant(),
                 ended(bank("a0=-5 a1=-8")),
                 "All accounts together held -13 in the snapshot of client 1 from p2 at 0.300 s; transfer 11 of client 0"
-                        + " (a1>a2:13, acknowledged) was taken and never given.");
+                        + " (a1>a2:13, acknowledged) was debited but not credited.");
         broken(
                 new BankInvariant(),
                 ended(bank("a0=-5 a1=5 a2=13")),
                 "All accounts together held 13 in the snapshot of client 1 from p2 at 0.300 s; transfer 11 of client 0"
-                        + " (a1>a2:13, acknowledged) was given and never taken.");
+                        + " (a1>a2:13, acknowledged) was credited but not debited.");
         broken(
                 new BankInvariant(),
                 ended(bank("a0=2")),
@@ -212,19 +212,19 @@ class ReplicaChecksTest {
                         .readBack(500, 0, 1)
                         .ended(600)
                         .build(),
-                "1 element was missed by a read once known.");
+                "1 element was missed by a read after it was confirmed.");
         broken(
                 new ElementsPersist(),
                 of(elements().read(3, "e1", null, 200))
                         .readBack(500, 0)
                         .ended(600)
                         .build(),
-                "1 element was lost after recovery, 1 element was missed by a read once known, 1 element was never"
+                "1 element was lost after recovery, 1 element was missed by a read after it was confirmed, 1 element was never"
                         + " visible.");
         broken(
                 new ElementsPersist(),
                 of(elements()).found(1, 2).readBack(500, 0).ended(600).build(),
-                "1 element was there more than once.");
+                "1 element was duplicated.");
     }
 
     @Test

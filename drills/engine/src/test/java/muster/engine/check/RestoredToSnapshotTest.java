@@ -38,7 +38,7 @@ class RestoredToSnapshotTest {
         assertThat(verdict.why())
                 .contains(
                         "1 acknowledged write from before",
-                        "2 acknowledged writes, the numbers 2 to 3, and 1 of 1 acknowledged while it was saved.");
+                        "2 acknowledged writes, IDs 2 to 3, and 1 of 1 acknowledged while it was saved.");
     }
 
     @Test

@@ -17,7 +17,7 @@ class WriteLatencyTest {
         for (long sent = 1_010; sent + latencyMillis < 2_000; sent += 10) {
             builder.acked("m1", sent, sent + latencyMillis);
         }
-        return builder.killed(1, "m1", 1_000).healed(1, 2_000).ended(3_000).build();
+        return builder.killed(1, "m1", 1_000).recovered(1, 2_000).ended(3_000).build();
     }
 
     @Test
@@ -26,7 +26,7 @@ class WriteLatencyTest {
 
         assertThat(verdict).isInstanceOf(Verdict.Holds.class);
         assertThat(verdict.measured()).isEqualTo("55 ms; 1.0 ms without a fault");
-        assertThat(verdict.why()).isEqualTo("With kill of m1, half of 94 writes took no longer than 55 ms.");
+        assertThat(verdict.why()).isEqualTo("With kill of m1, the median latency of 94 writes was at most 55 ms.");
     }
 
     @Test
@@ -45,6 +45,6 @@ class WriteLatencyTest {
                 .isInstanceOf(Verdict.Undecided.class)
                 .extracting(Verdict::why)
                 .asString()
-                .startsWith("Not steady before the fault: half of the writes took up to 1.0 ms");
+                .startsWith("Not steady before the fault: the median write took 1.0 ms");
     }
 }

@@ -76,7 +76,7 @@ class GraderTest {
                         "the member was restarted at once",
                         ExamTask.OBSERVE_QUORUM,
                         Solution.quiet(0, 10_000).etcdDead("m1", 10_000, 10_800),
-                        "m1 was down for 701 ms only: too short to observe the others."),
+                        "m1 was down for only 701 ms, too short to observe the others."),
                 Arguments.of(
                         "two members were killed",
                         ExamTask.OBSERVE_QUORUM,

@@ -296,12 +296,12 @@ class InjectionTest {
         assertThat(Ledger.openIn(path())).isEmpty();
     }
 
-    private static NodeFault ordered(NodeFault fault, ManagerRequest order) {
+    private static NodeFault ordered(NodeFault fault, ManagerRequest request) {
         return new NodeFault(
                 fault.fault(),
                 fault.member(),
                 fault.scripts(),
-                order,
+                request,
                 fault.recoversWithin(),
                 fault.away(),
                 fault.byHand());

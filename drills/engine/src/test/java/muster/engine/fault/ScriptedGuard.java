@@ -29,7 +29,7 @@ final class ScriptedGuard {
 
     /** Answers a command to a node's guard. Runs the script in the command if the guard allows it. */
     synchronized Shell.Result answer(ShellCommand command, Function<String, Shell.Result> run) {
-        List<String> words = command.describe();
+        List<String> words = command.words();
         String node = words.get(1);
         List<String> arguments = words.subList(3, words.size());
         String first = arguments.isEmpty() ? "" : arguments.getFirst();

@@ -125,7 +125,7 @@ class CodecTest {
         refused("{\"fromNanos\":1,\"toNanos\":\"2\"}", "Interval.toNanos is no long");
         refused("{\"fromNanos\":2,\"toNanos\":1}", "a span from 2 to 1");
         refused("[1]", "Interval is no object");
-        refused("{\"fromNanos\":", "not JSON");
+        refused("{\"fromNanos\":", "invalid JSON");
         refused("", "nothing there");
     }
 
@@ -136,7 +136,7 @@ class CodecTest {
             assertThatThrownBy(() -> Codec.read(Interval.class, json))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageMatching(
-                            "not JSON from line 2, column .* on|Interval.fromNanos is no long|Interval is no object")
+                            "invalid JSON at line 2, column .*|Interval.fromNanos is no long|Interval is no object")
                     .hasNoCause();
         }
     }

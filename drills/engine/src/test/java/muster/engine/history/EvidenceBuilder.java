@@ -105,7 +105,7 @@ public final class EvidenceBuilder {
     }
 
     /** Adds the recovery of a fault and its verification. */
-    public EvidenceBuilder healed(int injection, long atMillis) {
+    public EvidenceBuilder recovered(int injection, long atMillis) {
         event(atMillis, new Event.RecoveryStarted(injection));
         event(atMillis + 20, new Event.FaultRecovered(injection, span(atMillis, atMillis + 20)));
         return event(atMillis + 40, new Event.RecoveryVerified(injection, "it runs"));

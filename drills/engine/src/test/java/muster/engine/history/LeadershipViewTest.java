@@ -23,7 +23,7 @@ class LeadershipViewTest {
                 view(dead("m1"), state("m2", Role.FOLLOWER, "m1", 4), state("m3", Role.FOLLOWER, "m1", 4));
 
         assertThat(view.leadership())
-                .isEqualTo(new LeadershipView.NoLeader("m1 is still named as leader, and does not answer"));
+                .isEqualTo(new LeadershipView.NoLeader("m1 is still reported as leader, but does not answer"));
     }
 
     @Test

@@ -52,7 +52,7 @@ public record LongRun(int seconds, int rate) {
                 .event(0, new Event.StepStarted("1", "steady", "5 s"))
                 .event(killed, new Event.StepEnded("1", "served"))
                 .killed(1, "m1", killed)
-                .healed(1, killed + 2_000)
+                .recovered(1, killed + 2_000)
                 .event(
                         killed + 3_000,
                         new Event.RedundancyReached(

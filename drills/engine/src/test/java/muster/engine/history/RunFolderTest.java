@@ -22,7 +22,7 @@ class RunFolderTest {
                 .says("m1", "m1", 4, 0, 100, 25)
                 .dead("m2", 5, 100, 25)
                 .killed(1, "m2", 200)
-                .healed(1, 300)
+                .recovered(1, 300)
                 .stalled(2)
                 .readBack(400, 0, 1, 2)
                 .ended(500)
@@ -63,7 +63,8 @@ class RunFolderTest {
         Files.write(run.journal(), java.util.Arrays.copyOf(bytes, bytes.length - 3));
         assertThat(run.evidence().doubts())
                 .containsExactly(
-                        "journal.jsonl: a torn last line was dropped", "the journal has no end: the run was cut off");
+                        "journal.jsonl: an incomplete last line was ignored",
+                        "the journal is incomplete: the run did not finish");
     }
 
     @Test

@@ -156,18 +156,18 @@ class ReporterTest {
                         .predicts(new Prediction.NoGap())
                         .steadyWrites(0, 5_000, 10)
                         .killed(1, "m1", 1_000)
-                        .healed(1, 2_000))
+                        .recovered(1, 2_000))
                 .build();
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
                 .isEqualTo("Writes continued (longest pause 14 ms); every acknowledged write survived.");
         assertThat(findings.exit()).isZero();
-        assertThat(findings.prediction().fits()).isEqualTo("as predicted: no time without writes");
+        assertThat(findings.prediction().fits()).isEqualTo("as predicted: no write outage");
     }
 
     @Test
     void sentence_beginsWithLostWrites() {
-        Evidence evidence = outage().healed(1, 3_000)
+        Evidence evidence = outage().recovered(1, 3_000)
                 .stalled(3)
                 .readBack(5_100)
                 .ended(5_200)
@@ -181,7 +181,7 @@ class ReporterTest {
 
     @Test
     void sentence_beginsWithStaleRead() {
-        EvidenceBuilder builder = outage().healed(1, 3_000);
+        EvidenceBuilder builder = outage().recovered(1, 3_000);
         long id = builder.build().ops().size();
         builder.op(new Operation(
                 id,
@@ -214,14 +214,14 @@ class ReporterTest {
                         .steadyWrites(3_500, 5_000, 10)
                         .killed(1, "m1", 1_000)
                         .killed(2, "m2", 1_010)
-                        .healed(2, 3_000)
-                        .healed(1, 3_050))
+                        .recovered(2, 3_000)
+                        .recovered(1, 3_050))
                 .build();
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
                 .isEqualTo("For 2.51 s nothing could be written: as long as 2 of 3 members were down, and 501 ms more;"
                         + " every acknowledged write survived.");
-        assertThat(findings.prediction().fits()).isEqualTo("within what was predicted");
+        assertThat(findings.prediction().fits()).isEqualTo("within the prediction");
     }
 
     @Test
@@ -243,7 +243,7 @@ class ReporterTest {
                         .event(4, new Event.RecoveryVerified(1, "it runs")))
                 .build();
         Findings findings = Reporter.report(SampleEvidence.drill(), evidence).findings();
-        assertThat(findings.sentence()).startsWith("The fault had no effect, so that nothing was rehearsed.");
+        assertThat(findings.sentence()).startsWith("The fault had no effect, so nothing was tested.");
         assertThat(findings.exit()).isEqualTo(1);
     }
 
@@ -270,7 +270,8 @@ class ReporterTest {
     void everySignal_hasItsExitCode() {
         for (var expected :
                 java.util.Map.of("INT", 130, "TERM", 143, "HUP", 129).entrySet()) {
-            Evidence evidence = whole(outage().healed(1, 3_000).event(3_100, new Event.Interrupted(expected.getKey())))
+            Evidence evidence = whole(
+                            outage().recovered(1, 3_000).event(3_100, new Event.Interrupted(expected.getKey())))
                     .build();
             assertThat(findings(evidence).exit()).isEqualTo(expected.getValue());
             assertThat(findings(evidence).sentence())
@@ -280,7 +281,7 @@ class ReporterTest {
 
     @Test
     void failedRun_exitsWith3() {
-        Evidence evidence = whole(outage().healed(1, 3_000).event(3_100, new Event.RunFailed("m3 died by itself")))
+        Evidence evidence = whole(outage().recovered(1, 3_000).event(3_100, new Event.RunFailed("m3 died by itself")))
                 .build();
         assertThat(findings(evidence).exit()).isEqualTo(3);
         assertThat(findings(evidence).sentence())
@@ -289,7 +290,7 @@ class ReporterTest {
 
     @Test
     void missingPhase_isUndecidedOrDoesNotApply() {
-        Evidence blind = whole(outage().healed(1, 3_000)).build();
+        Evidence blind = whole(outage().recovered(1, 3_000)).build();
         assertThat(findings(blind).phases().get(2).text()).startsWith("undecided: ");
         assertThat(findings(blind).phases().get(5).text()).startsWith("undecided: ");
         Evidence follower = whole(EvidenceBuilder.members(3)
@@ -298,7 +299,7 @@ class ReporterTest {
                         .says("m3", "m2", 4, 1, 5_000, 25)
                         .says("m1", "m2", 4, 2, 1_000, 25)
                         .killed(1, "m1", 1_000)
-                        .healed(1, 2_000))
+                        .recovered(1, 2_000))
                 .build();
         assertThat(findings(follower).phases())
                 .extracting(Findings.Phase::text)

@@ -60,7 +60,7 @@ public final class SampleEvidence {
         return new Drill(
                 "etcd-leader-kill",
                 "The etcd leader dies",
-                "Losing the leader costs one election without writes, and no acknowledged write.",
+                "Losing the leader stops writes for one election, and loses no acknowledged write.",
                 List.of("consensus", "leader-election", "quorum"),
                 "etcd",
                 new Workload(8, 200, 16, 50, 10, Duration.ofSeconds(1)),
@@ -210,12 +210,12 @@ public final class SampleEvidence {
                 .event(4_991, new Event.StepStarted("2", "inject", "kill m2, the leader, for 15 s"))
                 .killed(1, "m2", 5_000)
                 .event(20_005, new Event.StepEnded("2", "15.0 s"))
-                .healed(1, 20_005)
+                .recovered(1, 20_005)
                 .event(20_050, new Event.StepStarted("3", "await", "full redundancy within 30 s"))
                 .event(
                         22_400,
                         new Event.RedundancyReached(
-                                new Interval(22_350 * MILLI, 22_400 * MILLI), "3 of 3 voters, nothing behind"))
+                                new Interval(22_350 * MILLI, 22_400 * MILLI), "3 of 3 voters, no lag"))
                 .event(22_400, new Event.StepEnded("3", "2.4 s"))
                 .event(22_401, new Event.StepStarted("4", "steady", "nothing is done for 5 s"))
                 .event(27_401, new Event.StepEnded("4", "5.0 s"))

@@ -37,25 +37,25 @@ class ManualFailoverEstimatorTest {
 
     @Test
     void writeGap_isPredictedFromPromotionInDrill() {
-        Planner.ImpactEstimate verdict = predict(
+        Planner.ImpactEstimate estimate = predict(
                 inject(new ProcessKill(), new Target.Leader(), new Step.Steady(Duration.ofSeconds(3)), PROMOTE));
 
-        assertThat(verdict.prediction())
+        assertThat(estimate.prediction())
                 .isEqualTo(new Prediction.Promotion(Duration.ofSeconds(3), Duration.ofSeconds(7)));
-        assertThat(verdict.exceeds()).isTrue();
-        assertThat(verdict.arithmetic())
+        assertThat(estimate.exceeds()).isTrue();
+        assertThat(estimate.arithmetic())
                 .isEqualTo(
-                        "2 servers, no automatic failover; this takes the primary p1: writes WILL stop until a standby is"
+                        "2 servers, no automatic failover; this affects the primary p1: writes WILL stop until a standby is"
                                 + " promoted, which this drill does 3.0 s later");
     }
 
     @Test
     void primaryWithoutPromotion_isDownUntilRecovery() {
-        Planner.ImpactEstimate verdict = predict(inject(new ProcessPause(), new Target.Leader()));
+        Planner.ImpactEstimate estimate = predict(inject(new ProcessPause(), new Target.Leader()));
 
-        assertThat(verdict.prediction())
+        assertThat(estimate.prediction())
                 .isEqualTo(new Prediction.UntilRecovery(Duration.ofSeconds(9), Duration.ofSeconds(13)));
-        assertThat(verdict.exceeds()).isTrue();
+        assertThat(estimate.exceeds()).isTrue();
     }
 
     @Test
@@ -68,28 +68,28 @@ class ManualFailoverEstimatorTest {
 
     @Test
     void asynchronousStandby_causesNoGap() {
-        Planner.ImpactEstimate verdict = predict(inject(new ProcessKill(), new Target.Follower()));
+        Planner.ImpactEstimate estimate = predict(inject(new ProcessKill(), new Target.Follower()));
 
-        assertThat(verdict.prediction()).isEqualTo(new Prediction.NoGap());
-        assertThat(verdict.exceeds()).isFalse();
+        assertThat(estimate.prediction()).isEqualTo(new Prediction.NoGap());
+        assertThat(estimate.exceeds()).isFalse();
     }
 
     @Test
     void secondPrimary_exceedsTolerance() {
-        Planner.ImpactEstimate verdict =
+        Planner.ImpactEstimate estimate =
                 predict(inject(new NetworkIsolation(CutScope.PEERS, Direction.BOTH), new Target.Leader(), PROMOTE));
 
-        assertThat(verdict.exceeds()).isTrue();
-        assertThat(verdict.arithmetic()).contains("promotes a second primary beside p1: both WILL take writes");
+        assertThat(estimate.exceeds()).isTrue();
+        assertThat(estimate.arithmetic()).contains("promotes a second primary beside p1: both WILL accept writes");
     }
 
     @Test
     void requestedSwitchover_staysWithinTolerance() {
-        Planner.ImpactEstimate verdict = predict(inject(new RequestedSwitchover(), new Target.Leader()));
+        Planner.ImpactEstimate estimate = predict(inject(new RequestedSwitchover(), new Target.Leader()));
 
-        assertThat(verdict.exceeds()).isFalse();
-        assertThat(verdict.prediction()).isEqualTo(new Prediction.Handover(Duration.ofSeconds(14)));
-        assertThat(verdict.arithmetic())
+        assertThat(estimate.exceeds()).isFalse();
+        assertThat(estimate.prediction()).isEqualTo(new Prediction.Handover(Duration.ofSeconds(14)));
+        assertThat(estimate.arithmetic())
                 .isEqualTo("2 servers, their manager promotes a standby; this requests a switchover from p1");
     }
 
@@ -97,11 +97,11 @@ class ManualFailoverEstimatorTest {
     void lossOfSynchronousStandby_blocksWrites() {
         Step.Inject kill = inject(new ProcessKill(), new Target.Follower());
         Step.Inject settings = inject(new ChangedSettings("*", "", Duration.ZERO), new Target.Leader(), kill);
-        Planner.ImpactEstimate verdict =
+        Planner.ImpactEstimate estimate =
                 new ManualFailoverEstimator(SERVERS, VIEW, "p1").predict(List.of(settings, kill), false);
 
-        assertThat(verdict.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
-        assertThat(verdict.arithmetic()).contains("writes WILL wait until it is back");
+        assertThat(estimate.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
+        assertThat(estimate.arithmetic()).contains("writes WILL wait until it is back");
     }
 
     private static Planner.ImpactEstimate predict(Step.Inject inject) {

@@ -44,7 +44,7 @@ class PlannerTest {
 
         assertThat(plan.prediction()).isEqualTo(new Prediction.OneElection(site.timers()));
         assertThat(plan.prediction().describe()).isEqualTo("no writes for 0.9–2.1 s, up to 4.1 s if a vote splits");
-        assertThat(plan.arithmetic()).isEqualTo("3 voters, quorum 2, tolerates 1; this takes 1");
+        assertThat(plan.arithmetic()).isEqualTo("3 voters, quorum 2, tolerates 1; this drill affects 1");
         assertThat(plan.leader()).isEqualTo("m2 leads in term 4");
         assertThat(plan.exceeds()).isFalse();
         assertThat(plan.faults()).singleElement().satisfies(fault -> {
@@ -94,7 +94,7 @@ class PlannerTest {
         assertThat(plan.prediction()).isEqualTo(new Prediction.LeaseTaken(site.timers()));
         assertThat(plan.prediction().describe())
                 .isEqualTo("the lease holder's work stops for 13.0–23.9 s, until another server takes it,"
-                        + " up to 25.9 s if etcd has to elect as well");
+                        + " up to 25.9 s if etcd needs an election too");
         assertThat(plan.prediction().allowed()).isEqualTo(Duration.ofMillis(25_900));
         Step.Inject other = new Step.Inject(new ProcessKill(), new Target.Follower(), Duration.ofSeconds(5), List.of());
         assertThat(planner.plan(drill("k3s-scheduler", other), Sights.following("m2", 3))
@@ -120,7 +120,8 @@ class PlannerTest {
                 new Step.Inject(new DiskLoss(), new Target.QuorumOfMembers(), Duration.ofMinutes(3), List.of(recover));
 
         assertThat(planner.plan(drill(loss), Sights.following("m3", 3)).arithmetic())
-                .isEqualTo("3 voters, quorum 2, tolerates 1; this takes 2, until the drill has recovered what is left");
+                .isEqualTo(
+                        "3 voters, quorum 2, tolerates 1; this drill affects 2, until the drill has rebuilt the cluster");
     }
 
     @Test
@@ -171,7 +172,7 @@ class PlannerTest {
         Fault fault = new NetworkIsolation(CutScope.CLIENTS, Direction.BOTH);
         Plan plan = planner.plan(drill(fault, new Target.Leader()), Sights.following("m2", 3));
 
-        assertThat(plan.arithmetic()).endsWith("this takes 0");
+        assertThat(plan.arithmetic()).endsWith("this drill affects 0");
         assertThat(plan.prediction()).isEqualTo(new Prediction.NoGap());
     }
 
@@ -182,7 +183,7 @@ class PlannerTest {
                 drill(new LinkCut(PeerScope.REST, Direction.BOTH), new Target.Minority()), Sights.following("m4", 5));
 
         assertThat(plan.faults()).extracting(Plan.PlannedFault::member).containsExactly("m4", "m1");
-        assertThat(plan.arithmetic()).isEqualTo("5 voters, quorum 3, tolerates 2; this takes 2");
+        assertThat(plan.arithmetic()).isEqualTo("5 voters, quorum 3, tolerates 2; this drill affects 2");
         assertThat(plan.exceeds()).isFalse();
     }
 
@@ -191,7 +192,7 @@ class PlannerTest {
         Plan plan = planner.plan(
                 drill(stop("m1", List.of()), stop("m2", List.of()), stop("m3", List.of())), Sights.following("m2", 3));
 
-        assertThat(plan.arithmetic()).endsWith("this takes 1 at a time");
+        assertThat(plan.arithmetic()).endsWith("this drill affects 1 at a time");
         assertThat(plan.prediction()).isInstanceOf(Prediction.Handover.class);
         assertThat(plan.faults()).hasSize(3);
     }
@@ -200,7 +201,7 @@ class PlannerTest {
     void nestedFaults_addUp() {
         Plan plan = planner.plan(drill(stop("m1", List.of(stop("m3", List.of())))), Sights.following("m2", 3));
 
-        assertThat(plan.arithmetic()).endsWith("this takes 2");
+        assertThat(plan.arithmetic()).endsWith("this drill affects 2");
         assertThat(plan.exceeds()).isTrue();
     }
 
@@ -208,7 +209,7 @@ class PlannerTest {
     void fullQuota_stopsWritesWithoutTakingVoter() {
         Plan plan = planner.plan(drill(new QuotaFull(), new Target.Follower()), Sights.following("m2", 3));
 
-        assertThat(plan.arithmetic()).endsWith("this takes 0 and fills every member's database");
+        assertThat(plan.arithmetic()).endsWith("this drill affects 0 and fills every member's database");
         assertThat(plan.prediction()).isInstanceOf(Prediction.UntilRecovery.class);
         assertThat(plan.exceeds()).isTrue();
     }
@@ -247,7 +248,7 @@ class PlannerTest {
 
         assertThat(planner.plan(promote, Sights.following("m1", 3)))
                 .returns(true, Plan::exceeds)
-                .returns("no fault; this orders promote on a healthy cluster", Plan::arithmetic)
+                .returns("no fault; this performs promote on a healthy cluster", Plan::arithmetic)
                 .satisfies(plan -> assertThat(plan.actions()).hasSize(1));
         assertThat(planner.plan(snapshot, Sights.following("m1", 3)).exceeds()).isFalse();
         assertThatThrownBy(() -> planner.plan(promote, lonely)).hasMessageContaining("m3 does not follow");

@@ -45,14 +45,14 @@ class ProcedureRunnerTest {
         }
 
         @Override
-        public String perform(Guards session, ProgressListener witness) throws InterruptedException {
-            witness.begins("one", "n1: act one");
+        public String perform(Guards session, ProgressListener listener) throws InterruptedException {
+            listener.begins("one", "n1: act one");
             demand(session.run("n1", TestCommand.of("act one"), Duration.ofSeconds(5)));
-            witness.done("one done");
+            listener.done("one done");
             left = true;
-            witness.begins("two", "n2: " + second);
+            listener.begins("two", "n2: " + second);
             demand(session.run("n2", TestCommand.of(second), Duration.ofSeconds(5)));
-            witness.done("two done");
+            listener.done("two done");
             left = false;
             return "both done";
         }

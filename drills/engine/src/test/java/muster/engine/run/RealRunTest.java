@@ -83,9 +83,9 @@ class RealRunTest {
             assertThat(evidence.journal()).as("cut at %d", size).isEqualTo(whole.subList(0, lines));
             List<String> doubts = new ArrayList<>();
             if (torn) {
-                doubts.add("journal.jsonl: a torn last line was dropped");
+                doubts.add("journal.jsonl: an incomplete last line was ignored");
             }
-            doubts.add("the journal has no end: the run was cut off");
+            doubts.add("the journal is incomplete: the run did not finish");
             assertThat(evidence.doubts()).as("cut at %d", size).isEqualTo(doubts);
         }
     }

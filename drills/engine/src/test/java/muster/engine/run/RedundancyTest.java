@@ -24,7 +24,7 @@ class RedundancyTest {
         redundancy.judge(view(0, 100, 90, 90));
 
         assertThat(redundancy.judge(view(100, 120, 100, 101)))
-                .isEqualTo(new Redundancy.State(true, "3 of 3 voters, nothing behind"));
+                .isEqualTo(new Redundancy.State(true, "3 of 3 voters, no lag"));
     }
 
     @Test

@@ -150,10 +150,13 @@ class RunnerTest {
                         .isLessThan(Long.MAX_VALUE));
         // At least 1.4 s at 200 operations per second, plus local reads.
         assertThat(ops).hasSizeGreaterThan(200);
-        Findings.WriteCounts accounts = run.findings().accounts();
-        assertThat(accounts.readBack()).isTrue();
-        assertThat(accounts.acknowledged() + accounts.acknowledgedLate() + accounts.refused() + accounts.unknown())
-                .isEqualTo(accounts.attempted())
+        Findings.WriteCounts writeCounts = run.findings().accounts();
+        assertThat(writeCounts.readBack()).isTrue();
+        assertThat(writeCounts.acknowledged()
+                        + writeCounts.acknowledgedLate()
+                        + writeCounts.refused()
+                        + writeCounts.unknown())
+                .isEqualTo(writeCounts.attempted())
                 .isEqualTo(ops.stream().filter(Operation::mutates).count());
         assertThat(run.evidence().events(Event.WorkloadRemoved.class))
                 .singleElement()
@@ -329,7 +332,7 @@ class RunnerTest {
 
         assertThat(run.evidence().events(Event.RunFailed.class))
                 .hasSize(3)
-                .allSatisfy(failed -> assertThat(failed.why()).contains("only the copy of its data", "public.log"));
+                .allSatisfy(failed -> assertThat(failed.why()).contains("only in the copy of its data", "public.log"));
         assertThat(run.evidence().events(Event.WorkloadRemoved.class)).hasSize(1);
         assertThat(run.findings().exit()).isNotZero();
     }

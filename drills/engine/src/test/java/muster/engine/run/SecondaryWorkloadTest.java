@@ -67,7 +67,7 @@ class SecondaryWorkloadTest {
                 .isSortedAccordingTo((one, other) ->
                         Long.compare(one.at().toNanos(), other.at().toNanos()))
                 .extracting(moment -> "%s: %s".formatted(moment.of(), moment.text()))
-                .contains("node n1: NotReady, was Ready", "etcd: a write is acknowledged again")
+                .contains("node n1: NotReady, was Ready", "etcd: write outage ends")
                 .anyMatch(line -> line.startsWith("etcd: first seen: m3 leads in term"));
         assertThat(rehearsal.state().workloads()).isEmptyDirectory();
         assertThat(run.evidence().ops()).as("the run's own calls are its own").hasSizeGreaterThan(50);

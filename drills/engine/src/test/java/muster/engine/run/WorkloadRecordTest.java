@@ -29,10 +29,10 @@ class WorkloadRecordTest {
             assertThat(running.note()).isEqualTo(NOTE);
         }
 
-        List<WorkloadRecord> left = WorkloadRecord.in(state);
-        assertThat(left).extracting(WorkloadRecord::note).containsExactly(NOTE);
-        left.getFirst().forget();
-        left.getFirst().close();
+        List<WorkloadRecord> workloadRecord = WorkloadRecord.in(state);
+        assertThat(workloadRecord).extracting(WorkloadRecord::note).containsExactly(NOTE);
+        workloadRecord.getFirst().forget();
+        workloadRecord.getFirst().close();
         assertThat(WorkloadRecord.in(state)).isEmpty();
     }
 
@@ -41,11 +41,11 @@ class WorkloadRecordTest {
         StateFolder state = new StateFolder(folder);
         Thread.currentThread().interrupt();
         WorkloadRecord.begin(state, NOTE).close();
-        List<WorkloadRecord> left = WorkloadRecord.in(state);
+        List<WorkloadRecord> workloadRecord = WorkloadRecord.in(state);
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(left).extracting(WorkloadRecord::note).containsExactly(NOTE);
-        left.forEach(WorkloadRecord::close);
+        assertThat(workloadRecord).extracting(WorkloadRecord::note).containsExactly(NOTE);
+        workloadRecord.forEach(WorkloadRecord::close);
     }
 
     @Test
@@ -83,9 +83,9 @@ class WorkloadRecordTest {
         rehearsal.store.keepEverything();
         Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), Rehearsal.leaderKill());
 
-        List<WorkloadRecord> left = WorkloadRecord.in(rehearsal.state());
-        left.forEach(WorkloadRecord::close);
-        assertThat(left)
+        List<WorkloadRecord> workloadRecord = WorkloadRecord.in(rehearsal.state());
+        workloadRecord.forEach(WorkloadRecord::close);
+        assertThat(workloadRecord)
                 .extracting(each -> each.note().run())
                 .containsExactly(run.evidence().facts().run());
     }

@@ -118,22 +118,22 @@ public final class AgentAccess implements NodeAccess {
 
     private Shell.Result run(String node, ShellCommand command, Duration deadline) throws InterruptedException {
         RemoteScript remote = new RemoteScript(command, deadline);
-        try (AgentExec entry = reach(node, client -> enter(client, node))) {
-            entry.send(remote.input());
-            if (!entry.ended(deadline)) {
+        try (AgentExec exec = reach(node, client -> enter(client, node))) {
+            exec.send(remote.input());
+            if (!exec.ended(deadline)) {
                 throw new ClusterException(ErrorMessage.of(
                         "script-killed",
                         "%s: the script did not end within %d ms; the node will kill it%s",
                         node,
                         deadline.toMillis(),
-                        colon(entry.describe())));
+                        colon(exec.describe())));
             }
-            return remote.result(entry.out(), entry.err())
+            return remote.result(exec.out(), exec.err())
                     .orElseThrow(() -> new ClusterException(ErrorMessage.of(
                             "agent-disconnected",
                             "%s: the connection through its node agent broke%s",
                             node,
-                            colon(entry.describe()))));
+                            colon(exec.describe()))));
         }
     }
 

@@ -27,7 +27,7 @@ final class ApiFailover {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
-    private final ApiConnections access;
+    private final ApiConnections connections;
     private final List<Member> servers;
     private final long untilNanos;
 
@@ -36,8 +36,8 @@ final class ApiFailover {
      *
      * @param deadline the time from now for all requests together
      */
-    ApiFailover(ApiConnections access, List<Member> servers, Duration deadline) {
-        this.access = access;
+    ApiFailover(ApiConnections connections, List<Member> servers, Duration deadline) {
+        this.connections = connections;
         this.servers = servers;
         this.untilNanos = System.nanoTime() + deadline.toNanos();
     }
@@ -60,7 +60,8 @@ final class ApiFailover {
             for (Member server : servers) {
                 long left = untilNanos - System.nanoTime();
                 Duration turn = Duration.ofNanos(Math.clamp(left, LEAST.toNanos(), TURN.toNanos()));
-                CompletableFuture<ApiRequests.Reply> answer = access.of(server).send(request, turn);
+                CompletableFuture<ApiRequests.Reply> answer =
+                        connections.of(server).send(request, turn);
                 try {
                     ApiRequests.Reply reply = answer.get(turn.toNanos(), TimeUnit.NANOSECONDS);
                     if (reply.status() / 100 == 2 || Set.of(also).contains(reply.status())) {

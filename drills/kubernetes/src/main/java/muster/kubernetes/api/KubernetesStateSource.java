@@ -25,7 +25,7 @@ public final class KubernetesStateSource implements ClusterStateSource {
 
     private static final int OK = 200;
 
-    private final ApiConnections access;
+    private final ApiConnections connections;
     private final List<Member> servers;
     private final List<String> namespaces;
 
@@ -37,7 +37,7 @@ public final class KubernetesStateSource implements ClusterStateSource {
      * @param namespaces the namespaces whose pods are read
      */
     public KubernetesStateSource(Kubeconfig kubeconfig, List<Member> servers, List<String> namespaces) {
-        this.access = new ApiConnections(kubeconfig);
+        this.connections = new ApiConnections(kubeconfig);
         this.servers = List.copyOf(servers);
         this.namespaces = List.copyOf(namespaces);
     }
@@ -81,7 +81,7 @@ public final class KubernetesStateSource implements ClusterStateSource {
 
     @Override
     public void close() {
-        access.close();
+        connections.close();
     }
 
     private static String name(JsonNode object) {
@@ -114,7 +114,7 @@ public final class KubernetesStateSource implements ClusterStateSource {
     private Optional<JsonNode> first(ApiRequests.Request request, Duration deadline) throws InterruptedException {
         CompletableFuture<JsonNode> first = new CompletableFuture<>();
         for (Member server : servers) {
-            var _ = access.of(server).send(request, deadline).thenAccept(reply -> {
+            var _ = connections.of(server).send(request, deadline).thenAccept(reply -> {
                 if (reply.status() == OK) {
                     first.complete(ApiResponse.tree(reply.text()));
                 }

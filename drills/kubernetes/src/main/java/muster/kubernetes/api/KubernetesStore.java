@@ -44,7 +44,7 @@ public final class KubernetesStore implements Store {
 
     private final List<Member> servers;
     private final Store etcd;
-    private final ApiConnections access;
+    private final ApiConnections connections;
     private final ServerViews views;
 
     /**
@@ -58,8 +58,8 @@ public final class KubernetesStore implements Store {
     public KubernetesStore(Kubeconfig kubeconfig, List<Member> servers, Store etcd, List<Member> members) {
         this.servers = List.copyOf(servers);
         this.etcd = etcd;
-        access = new ApiConnections(kubeconfig);
-        views = new ServerViews(access, servers, etcd, members);
+        connections = new ApiConnections(kubeconfig);
+        views = new ServerViews(connections, servers, etcd, members);
     }
 
     @Override
@@ -70,17 +70,17 @@ public final class KubernetesStore implements Store {
     @Override
     public List<String> instrument() {
         return List.of(
-                "requests: HTTP/1.1 and TLS to each API server by itself, on kept connections; no retry",
-                "connecting is given up after %d ms, an answer after %d s"
+                "requests: HTTP/1.1 and TLS directly to each API server, on persistent connections; no retry",
+                "connect timeout %d ms, response timeout %d s"
                         .formatted(ApiRequests.CONNECT.toMillis(), CALL_DEADLINE.toSeconds()),
                 "a write is one JSON patch of one ConfigMap; a compare-and-set is a read and a patch with the resourceVersion read",
                 "a local read is a list with resourceVersion=0, from the server's watch cache",
-                "view: /readyz of each API server, and the etcd member of the same node asked by itself");
+                "status: /readyz of each API server, and the status of the etcd member on the same node");
     }
 
     @Override
     public Client open(String run, Member member) {
-        return new RegisterClient(member, access.of(server(member)), new RegisterMap(run), CALL_DEADLINE);
+        return new RegisterClient(member, connections.of(server(member)), new RegisterMap(run), CALL_DEADLINE);
     }
 
     @Override
@@ -106,11 +106,13 @@ public final class KubernetesStore implements Store {
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
-        ApiFailover any = any(deadline);
-        RunNamespace.make(any);
+        ApiFailover failover = any(deadline);
+        RunNamespace.make(failover);
         RegisterMap map = new RegisterMap(run);
-        int there =
-                any.ask("listed ConfigMaps", map.list()).body().path("items").size();
+        int there = failover.ask("listed ConfigMaps", map.list())
+                .body()
+                .path("items")
+                .size();
         if (there > 0) {
             throw new UserException(
                     ErrorMessage.of(
@@ -133,25 +135,29 @@ public final class KubernetesStore implements Store {
 
     @Override
     public Removal remove(String run, Duration deadline) throws InterruptedException {
-        ApiFailover any = any(deadline);
+        ApiFailover failover = any(deadline);
         RegisterMap map = new RegisterMap(run);
-        long there =
-                any.ask("listed ConfigMaps", map.list()).body().path("items").size();
-        any.ask("deleted the run's ConfigMaps", map.deleteAll());
-        long left =
-                any.ask("listed ConfigMaps", map.list()).body().path("items").size();
+        long there = failover.ask("listed ConfigMaps", map.list())
+                .body()
+                .path("items")
+                .size();
+        failover.ask("deleted the run's ConfigMaps", map.deleteAll());
+        long left = failover.ask("listed ConfigMaps", map.list())
+                .body()
+                .path("items")
+                .size();
         return new Removal(there, left);
     }
 
     @Override
     public void close() {
-        access.close();
+        connections.close();
         etcd.close();
     }
 
     /** Returns a sender of requests that any API server may answer. */
     ApiFailover any(Duration deadline) {
-        return new ApiFailover(access, servers, deadline);
+        return new ApiFailover(connections, servers, deadline);
     }
 
     List<Member> servers() {
@@ -160,7 +166,7 @@ public final class KubernetesStore implements Store {
 
     /** Returns the connection to a member's own API server. */
     ApiRequests requests(Member member) {
-        return access.of(server(member));
+        return connections.of(server(member));
     }
 
     /** Returns a member's API server. It has the same name as the member, but may have another address. */
@@ -168,12 +174,12 @@ public final class KubernetesStore implements Store {
         return servers.stream()
                 .filter(server -> server.name().equals(member.name()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no API server is called " + member.name()));
+                .orElseThrow(() -> new IllegalArgumentException("unknown API server: " + member.name()));
     }
 
     private Outcome probe(Member member, boolean local, Duration deadline) throws InterruptedException {
         CompletableFuture<ApiRequests.Reply> answer =
-                access.of(server(member)).send(RegisterMap.probe(local), deadline);
+                connections.of(server(member)).send(RegisterMap.probe(local), deadline);
         try {
             ApiRequests.Reply reply = answer.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
             return ApiResponse.absent(reply.status(), reply.text())

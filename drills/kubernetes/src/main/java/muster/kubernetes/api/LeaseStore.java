@@ -57,7 +57,7 @@ public final class LeaseStore implements Store {
         lines.add(work.write());
         lines.add("it is polled after %d ms, then at growing intervals of up to %d ms"
                 .formatted(LeasedWorkClient.FIRST.toMillis(), LeasedWorkClient.LAST.toMillis()));
-        lines.add("view: the lease %s by each API server's watch cache, and the server's etcd member"
+        lines.add("status: the lease %s from each API server's watch cache, and the server's etcd member"
                 .formatted(work.lease()));
         return List.copyOf(lines);
     }
@@ -97,9 +97,9 @@ public final class LeaseStore implements Store {
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
-        ApiFailover any = api.any(deadline);
-        RunNamespace.make(any);
-        int there = work.objects(run).list(any).size();
+        ApiFailover failover = api.any(deadline);
+        RunNamespace.make(failover);
+        int there = work.objects(run).list(failover).size();
         if (there > 0) {
             throw new UserException(
                     ErrorMessage.of(

@@ -28,15 +28,15 @@ final class LeasedWorkClient implements Client {
     private static final Duration GIVE_UP = Duration.ofSeconds(45);
 
     private final Member member;
-    private final ApiRequests access;
+    private final ApiRequests requests;
     private final LeasedWork work;
     private final RunObjects objects;
     private final ScheduledExecutorService timer;
     private final PendingCalls inFlight = new PendingCalls();
 
-    LeasedWorkClient(Member member, ApiRequests access, LeasedWork work, String run, ScheduledExecutorService timer) {
+    LeasedWorkClient(Member member, ApiRequests requests, LeasedWork work, String run, ScheduledExecutorService timer) {
         this.member = member;
-        this.access = access;
+        this.requests = requests;
         this.work = work;
         this.objects = work.objects(run);
         this.timer = timer;
@@ -56,13 +56,13 @@ final class LeasedWorkClient implements Client {
         return switch (call.kind()) {
             case INSERT -> make(call);
             case READ ->
-                access.send(ApiRequests.Request.get(path(call)), ANSWER).thenApply(this::observed);
+                requests.send(ApiRequests.Request.get(path(call)), ANSWER).thenApply(this::observed);
             case LOCAL_READ ->
-                access.send(ApiRequests.Request.get(path(call) + "?resourceVersion=0"), ANSWER)
+                requests.send(ApiRequests.Request.get(path(call) + "?resourceVersion=0"), ANSWER)
                         .thenApply(this::observed);
             case WRITE, COMPARE_AND_SET ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: the work of an object is done once; use kind insert"));
+                        new Outcome.Refused("not sent: each object is processed only once; use kind insert"));
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
                         new Outcome.Refused("not sent: %s does not support the bank workload".formatted(work.store())));
@@ -72,7 +72,7 @@ final class LeasedWorkClient implements Client {
     private CompletableFuture<Outcome> make(Call call) {
         ApiRequests.Request create = ApiRequests.Request.create(
                 objects.path(), work.manifest(objects.run(), call).toString());
-        return access.send(create, ANSWER).thenCompose(reply -> {
+        return requests.send(create, ANSWER).thenCompose(reply -> {
             if (reply.status() / 100 != 2) {
                 return CompletableFuture.completedFuture(ApiOutcomes.of(reply));
             }
@@ -98,7 +98,7 @@ final class LeasedWorkClient implements Client {
                     new Outcome.Unknown("created, but not processed within %d s".formatted(GIVE_UP.toSeconds())));
             return;
         }
-        var _ = access.send(ApiRequests.Request.get(path(call) + "?resourceVersion=0"), ANSWER)
+        var _ = requests.send(ApiRequests.Request.get(path(call) + "?resourceVersion=0"), ANSWER)
                 .whenComplete((reply, error) -> {
                     if (error == null && observed(reply) instanceof Outcome.Acked acked && acked.value() != null) {
                         outcome.complete(acked);

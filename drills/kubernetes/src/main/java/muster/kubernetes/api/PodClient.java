@@ -57,7 +57,7 @@ final class PodClient implements Client {
             String who = answer.body().strip();
             return answer.statusCode() == OK && who.equals(name)
                     ? new Outcome.Acked(null, new LogPosition(name, 0, 0))
-                    : new Outcome.Refused("answered by something else: HTTP " + answer.statusCode());
+                    : new Outcome.Refused("unexpected response: HTTP " + answer.statusCode());
         });
     }
 

@@ -65,7 +65,7 @@ public final class PodStore implements Store {
         List<String> lines = new ArrayList<>(api.instrument());
         lines.removeIf(line -> line.startsWith("a local read"));
         lines.add("a local read is an HTTP request to a pod on the server's node, through a port of that node; a new"
-                + " connection for each; connecting is given up after %d ms".formatted(TRY.toMillis()));
+                + " connection for each; connect timeout %d ms".formatted(TRY.toMillis()));
         return List.copyOf(lines);
     }
 
@@ -106,12 +106,13 @@ public final class PodStore implements Store {
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
         api.prepare(run, deadline);
-        ApiFailover any = api.any(deadline);
+        ApiFailover failover = api.any(deadline);
         try {
             for (Member server : api.servers()) {
-                JsonNode node = any.ask("returned a node", ApiRequests.Request.get("/api/v1/nodes/" + server.node()))
+                JsonNode node = failover.ask(
+                                "returned a node", ApiRequests.Request.get("/api/v1/nodes/" + server.node()))
                         .body();
-                any.ask(
+                failover.ask(
                         "made a pod",
                         ApiRequests.Request.create(
                                 pods(run).path(),
@@ -119,15 +120,15 @@ public final class PodStore implements Store {
                                         .toString()),
                         ApiOutcomes.CONFLICT);
             }
-            any.ask(
+            failover.ask(
                     "made a service",
                     ApiRequests.Request.create(
                             services(run).path(), Manifests.nodePort(run).toString()),
                     ApiOutcomes.CONFLICT);
-            JsonNode service = services(run).list(any).path(0);
+            JsonNode service = services(run).list(failover).path(0);
             int port =
                     service.path("spec").path("ports").path(0).path("nodePort").asInt();
-            awaitAnswers(run, port, any);
+            awaitAnswers(run, port, failover);
             ports.put(run, port);
         } catch (ClusterException e) {
             remove(run, deadline);
@@ -143,9 +144,9 @@ public final class PodStore implements Store {
     @Override
     public Removal remove(String run, Duration deadline) throws InterruptedException {
         ports.remove(run);
-        ApiFailover any = api.any(deadline);
-        Removal services = services(run).remove(any);
-        Removal pods = pods(run).remove(any);
+        ApiFailover failover = api.any(deadline);
+        Removal services = services(run).remove(failover);
+        Removal pods = pods(run).remove(failover);
         Removal registers = api.remove(run, deadline);
         return new Removal(
                 services.keys() + pods.keys() + registers.keys(), services.left() + pods.left() + registers.left());
@@ -157,7 +158,7 @@ public final class PodStore implements Store {
         web.shutdownNow();
     }
 
-    private void awaitAnswers(String run, int port, ApiFailover any) throws InterruptedException {
+    private void awaitAnswers(String run, int port, ApiFailover failover) throws InterruptedException {
         List<String> silent = new ArrayList<>();
         do {
             silent.clear();
@@ -175,7 +176,7 @@ public final class PodStore implements Store {
             if (silent.isEmpty()) {
                 return;
             }
-        } while (any.awaitRetry());
+        } while (failover.awaitRetry());
         throw new ClusterException(ErrorMessage.of(
                 "pods-unreachable",
                 "web servers in pods do not answer: %s (kubectl get pods -n %s; or a packet filter before the nodes' ports)",

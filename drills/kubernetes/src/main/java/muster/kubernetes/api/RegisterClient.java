@@ -19,7 +19,7 @@ import muster.kubernetes.ApiRequests;
 final class RegisterClient implements Client {
 
     private final Member member;
-    private final ApiRequests access;
+    private final ApiRequests requests;
     private final RegisterMap map;
     private final Duration deadline;
     private final PendingCalls inFlight = new PendingCalls();
@@ -29,9 +29,9 @@ final class RegisterClient implements Client {
      *
      * @param deadline the timeout for the response to one request
      */
-    RegisterClient(Member member, ApiRequests access, RegisterMap map, Duration deadline) {
+    RegisterClient(Member member, ApiRequests requests, RegisterMap map, Duration deadline) {
         this.member = member;
-        this.access = access;
+        this.requests = requests;
         this.map = map;
         this.deadline = deadline;
     }
@@ -87,7 +87,7 @@ final class RegisterClient implements Client {
     }
 
     private CompletableFuture<ApiRequests.Reply> ask(ApiRequests.Request request) {
-        return access.send(request, deadline);
+        return requests.send(request, deadline);
     }
 
     private Outcome observed(ApiRequests.Reply reply) {
@@ -116,7 +116,7 @@ final class RegisterClient implements Client {
         }
         JsonNode object = ApiResponse.tree(reply.text());
         return ApiResponse.version(object) == 0
-                ? new Outcome.Unknown("answered something that is not Kubernetes' JSON")
+                ? new Outcome.Unknown("the response is not Kubernetes JSON")
                 : meaning.apply(object);
     }
 

@@ -13,8 +13,8 @@ final class RunNamespace {
     private RunNamespace() {}
 
     /** Creates the namespace if it does not exist. */
-    static void make(ApiFailover any) throws InterruptedException {
-        int status = any.ask(
+    static void make(ApiFailover failover) throws InterruptedException {
+        int status = failover.ask(
                         "read the namespace " + RegisterMap.NAMESPACE,
                         ApiRequests.Request.get("/api/v1/namespaces/" + RegisterMap.NAMESPACE),
                         ApiOutcomes.NOT_FOUND)
@@ -28,7 +28,7 @@ final class RunNamespace {
                 .put("name", RegisterMap.NAMESPACE)
                 .putObject("labels")
                 .put("app.kubernetes.io/managed-by", "muster");
-        any.ask(
+        failover.ask(
                 "made the namespace " + RegisterMap.NAMESPACE,
                 ApiRequests.Request.create("/api/v1/namespaces", object.toString()),
                 ApiOutcomes.CONFLICT);

@@ -31,8 +31,8 @@ record RunObjects(String group, String resource, String run) {
     }
 
     /** Returns all of them with a consistent read, through etcd's quorum. */
-    JsonNode list(ApiFailover any) throws InterruptedException {
-        return any.ask("listed " + resource, ApiRequests.Request.get(path() + selected()))
+    JsonNode list(ApiFailover failover) throws InterruptedException {
+        return failover.ask("listed " + resource, ApiRequests.Request.get(path() + selected()))
                 .body()
                 .path("items");
     }
@@ -42,17 +42,17 @@ record RunObjects(String group, String resource, String run) {
      *
      * @throws muster.engine.history.ClusterException if no API server executes the request
      */
-    Store.Removal remove(ApiFailover any) throws InterruptedException {
-        long there = list(any).size();
+    Store.Removal remove(ApiFailover failover) throws InterruptedException {
+        long there = list(failover).size();
         if (there == 0) {
             return new Store.Removal(0, 0);
         }
         // Keep each pod's grace period. If a pod disappears from the API immediately while kubelet 1.34 syncs it, the
         // record of its allocated resources is missing, and the kubelet crashes.
-        any.ask("deleted the run's " + resource, ApiRequests.Request.delete(path() + selected()));
-        long left = list(any).size();
-        while (left > 0 && any.awaitRetry()) {
-            left = list(any).size();
+        failover.ask("deleted the run's " + resource, ApiRequests.Request.delete(path() + selected()));
+        long left = list(failover).size();
+        while (left > 0 && failover.awaitRetry()) {
+            left = list(failover).size();
         }
         return new Store.Removal(there, left);
     }

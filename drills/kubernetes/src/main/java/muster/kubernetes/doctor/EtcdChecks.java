@@ -39,7 +39,7 @@ final class EtcdChecks {
             findings.add(SiteFinding.bad(
                     ETCD,
                     "members",
-                    "they were not asked: no server's certificate could be read",
+                    "not queried: no server's certificate could be read",
                     "see the access findings above"));
             return findings;
         }
@@ -68,12 +68,12 @@ final class EtcdChecks {
     private void votes() {
         if (examined.listed().isEmpty()) {
             findings.add(SiteFinding.bad(
-                    ETCD, "voters", "no member returns the member list", "bring a majority of the servers back"));
+                    ETCD, "voters", "no member returns the member list", "start a majority of the servers"));
             return;
         }
         List<String> learners = examined.listed().stream()
                 .filter(ListedMember::learner)
-                .map(member -> member.name().isEmpty() ? "one that never was started" : member.name())
+                .map(member -> member.name().isEmpty() ? "one that never started" : member.name())
                 .toList();
         int voters = examined.listed().size() - learners.size();
         findings.add(
@@ -89,7 +89,7 @@ final class EtcdChecks {
                     ETCD,
                     "learners",
                     "%s: no vote yet".formatted(String.join(", ", learners)),
-                    "wait until K3s promotes it, then ask again; on that server: journalctl -u k3s"));
+                    "wait until K3s promotes it, then check again; on that server: journalctl -u k3s"));
         }
     }
 
@@ -109,7 +109,7 @@ final class EtcdChecks {
         Suggestion remedy = Suggestion.of("on a server: k3s etcd-snapshot save");
         Optional<NewestSnapshot> newest = NewestSnapshot.of(examined.checkups(), now);
         if (newest.isEmpty()) {
-            findings.add(SiteFinding.bad(ETCD, "snapshot", "there is none on any server that was asked", remedy));
+            findings.add(SiteFinding.bad(ETCD, "snapshot", "none on any queried server", remedy));
             return;
         }
         String text = newest.get().describe();

@@ -32,11 +32,11 @@ public final class HostChecks {
         List<SiteFinding> findings = new ArrayList<>();
         findings.add(
                 checkup.user() == 0
-                        ? SiteFinding.good(host, "access", "entered by ssh as root")
+                        ? SiteFinding.good(host, "access", "ssh login as root")
                         : SiteFinding.bad(
                                 host,
                                 "access",
-                                "entered as user %d, not as root".formatted(checkup.user()),
+                                "login as user %d, not as root".formatted(checkup.user()),
                                 Suggestion.of("ssh %s true", host)));
         findings.add(SiteDoctor.clock(host, checkup.aheadSeconds(), Suggestion.of("on %s: timedatectl", host)));
         findings.add(NodeChecks.tools(host, checkup));
@@ -55,7 +55,7 @@ public final class HostChecks {
                 name,
                 "it is " + survey.state(),
                 survey.state().equals("not-found")
-                        ? Suggestion.of("give its name by --etcd-unit or --postgres-unit of muster site add")
+                        ? Suggestion.of("set its name with --etcd-unit or --postgres-unit of muster site add")
                         : Suggestion.of("ssh %s journalctl -u %s -n 50", host, unit));
     }
 
@@ -87,7 +87,7 @@ public final class HostChecks {
                                 "etcd",
                                 "members",
                                 silent.isEmpty() ? etcd.summary() : silent,
-                                "bring it back before a drill day"));
+                                "restore it before you run a drill"));
         if (!etcd.serving()) {
             findings.add(SiteFinding.bad(
                     "etcd",

@@ -59,11 +59,11 @@ final class NodeChecks {
         }
         findings.add(
                 checkup.user() == 0
-                        ? SiteFinding.good(node, "access", "entered by %s as root".formatted(examined.access()))
+                        ? SiteFinding.good(node, "access", "root access through %s".formatted(examined.access()))
                         : SiteFinding.bad(
                                 node,
                                 "access",
-                                "entered as user %d, not as root".formatted(checkup.user()),
+                                "login as user %d, not as root".formatted(checkup.user()),
                                 byHand(node)));
         findings.add(SiteDoctor.clock(node, checkup.aheadSeconds(), Suggestion.of("on %s: timedatectl", node)));
         findings.add(tools(node, checkup));
@@ -71,7 +71,7 @@ final class NodeChecks {
     }
 
     private SiteFinding closed(String node) {
-        String why = Objects.requireNonNullElse(examined.closed().get(node), "it was not asked");
+        String why = Objects.requireNonNullElse(examined.closed().get(node), "not queried");
         return SiteFinding.closed(node, why, byHand(node));
     }
 

@@ -63,7 +63,7 @@ public final class SiteDoctor {
                 text.isEmpty()
                         ? SiteFinding.good(API, "server", "%s at %s".formatted(facts.version(), facts.server()))
                         : SiteFinding.bad(
-                                API, "server", text, "bring that server back, or name another in the kubeconfig"));
+                                API, "server", text, "start that server, or use another one in the kubeconfig"));
         findings.add(clock(API, facts.aheadSeconds(), Suggestion.of("on that server: timedatectl")));
         String namespace = examined.namespace();
         findings.add(
@@ -132,8 +132,8 @@ public final class SiteDoctor {
                     "pods",
                     "CloudNativePG",
                     switchover
-                            ? "cnpg-switchover may be ordered in every namespace"
-                            : "cnpg-switchover may not be ordered in every namespace; for one: "
+                            ? "cnpg-switchover is permitted in every namespace"
+                            : "cnpg-switchover is not permitted in every namespace; for one: "
                                     + Permission.grantSwitchover("NAMESPACE")));
         }
     }

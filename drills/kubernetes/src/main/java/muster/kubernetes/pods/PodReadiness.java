@@ -122,7 +122,7 @@ public final class PodReadiness {
                             free / MEBIBYTE,
                             used / MEBIBYTE,
                             wanted / MEBIBYTE),
-                    "give it a bigger claim, or delete copies in /data/kept-* that are not needed");
+                    "give it a larger volume claim, or delete copies in /data/kept-* that are not needed");
         }
     }
 

@@ -107,42 +107,42 @@ public final class PodSearch {
         };
     }
 
-    private static List<ServerPod> find(KubernetesClient client, PodSet wanted) {
+    private static List<ServerPod> find(KubernetesClient client, PodSet podSet) {
         StatefulSet set = client.apps()
                 .statefulSets()
-                .inNamespace(wanted.namespace())
-                .withName(wanted.name())
+                .inNamespace(podSet.namespace())
+                .withName(podSet.name())
                 .get();
         if (set == null || !supervised(set)) {
-            ManagerRefusal.requireUnmanaged(client, wanted.namespace(), wanted.name());
+            ManagerRefusal.requireUnmanaged(client, podSet.namespace(), podSet.name());
         }
         if (set == null) {
             throw new UserException(
                     ErrorMessage.of(
                             "unknown-statefulset",
                             "there is no StatefulSet %s in the namespace %s%s",
-                            wanted.name(),
-                            wanted.namespace(),
+                            podSet.name(),
+                            podSet.namespace(),
                             ManagerRefusal.others(client)),
                     INSTALL + ", or name another: --statefulset NAMESPACE/NAME");
         }
-        requireOurs(wanted, set);
+        requireOurs(podSet, set);
         String uid = set.getMetadata().getUid();
         List<ServerPod> pods =
-                client.pods().inNamespace(wanted.namespace()).withLabel(SUPERVISOR, VERSION).list().getItems().stream()
+                client.pods().inNamespace(podSet.namespace()).withLabel(SUPERVISOR, VERSION).list().getItems().stream()
                         .filter(pod -> pod.getMetadata().getOwnerReferences().stream()
                                 .anyMatch(owner -> uid.equals(owner.getUid())))
                         .sorted(Comparator.comparingInt(PodSearch::ordinal))
-                        .map(PodSearch.running(wanted))
+                        .map(PodSearch.running(podSet))
                         .toList();
         if (pods.size() < 2) {
             throw new UserException(
                     ErrorMessage.of(
                             "no-standby",
                             "%s has %s; a drill needs a primary and a standby",
-                            wanted,
+                            podSet,
                             pods.isEmpty() ? "no pod" : "one pod"),
-                    inspect(wanted));
+                    inspect(podSet));
         }
         return pods;
     }
@@ -152,13 +152,13 @@ public final class PodSearch {
                 && set.getMetadata().getLabels().containsKey(SUPERVISOR);
     }
 
-    private static void requireOurs(PodSet wanted, StatefulSet set) {
+    private static void requireOurs(PodSet podSet, StatefulSet set) {
         if (!supervised(set)) {
             throw new UserException(
                     ErrorMessage.of(
                             "foreign-statefulset",
                             "%s was not created from Muster's manifests: its containers would start PostgreSQL again during a drill",
-                            wanted),
+                            podSet),
                     "install a StatefulSet for drills: " + INSTALL);
         }
         String version = set.getMetadata().getLabels().get(SUPERVISOR);
@@ -166,8 +166,8 @@ public final class PodSearch {
             throw new UserException(
                     ErrorMessage.of(
                             "earlier-statefulset",
-                            "%s was made by another version of Muster (%s=%s)",
-                            wanted,
+                            "%s was created by another version of Muster (%s=%s)",
+                            podSet,
                             SUPERVISOR,
                             version),
                     INSTALL);

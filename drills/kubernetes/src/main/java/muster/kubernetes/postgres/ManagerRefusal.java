@@ -101,7 +101,7 @@ public final class ManagerRefusal {
                 .findFirst()
                 .orElse("STANDBY");
         return Suggestion.of(
-                "its own switchover: %s; a failover that it sees: %s",
+                "for a switchover: %s; for a failover: %s",
                 group.manager().switchover(group.namespace(), group.name(), standby, primary),
                 group.manager().failover(group.namespace(), primary));
     }

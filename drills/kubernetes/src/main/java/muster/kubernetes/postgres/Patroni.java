@@ -145,7 +145,7 @@ final class Patroni {
             findings.add("Patroni's leader lock has no holder, so Patroni has no primary");
         } else if (age != null && ttl.matches("\\d{1,6}") && age > Long.parseLong(ttl)) {
             findings.add(
-                    "Patroni's leader lock of %s has run out: renewed %d s ago, ttl %s s".formatted(leader, age, ttl));
+                    "Patroni's leader lock of %s has expired: renewed %d s ago, ttl %s s".formatted(leader, age, ttl));
         }
         return new ManagerStatus(leader, words, findings, List.of());
     }

@@ -81,12 +81,12 @@ public final class PostgresPods {
                 : client.pods().inNamespace(namespace).list();
         for (Pod pod : all.getItems()) {
             place(pod)
-                    .ifPresent(place -> found.computeIfAbsent(place, missing -> new ArrayList<>())
+                    .ifPresent(key -> found.computeIfAbsent(key, missing -> new ArrayList<>())
                             .add(pod));
         }
         List<String> unseen = addClusters(namespace, found);
         List<PostgresGroup> groups = new ArrayList<>();
-        found.forEach((place, pods) -> groups.add(group(place, pods)));
+        found.forEach((key, pods) -> groups.add(group(key, pods)));
         return new PostgresDiscovery(groups, unseen);
     }
 
@@ -131,13 +131,13 @@ public final class PostgresPods {
                 labels.containsKey(SUPERVISOR) ? PostgresManager.Kind.MUSTER : PostgresManager.Kind.STATEFUL_SET));
     }
 
-    private PostgresGroup group(ClusterKey place, List<Pod> all) {
+    private PostgresGroup group(ClusterKey key, List<Pod> all) {
         List<Pod> found = all.stream()
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();
-        List<PostgresPod> pods = found.stream().map(pod -> pod(place, pod)).toList();
-        PostgresManager manager = manager(place);
-        ManagerStatus managerStatus = id(place, found);
+        List<PostgresPod> pods = found.stream().map(pod -> pod(key, pod)).toList();
+        PostgresManager manager = manager(key);
+        ManagerStatus managerStatus = managerStatus(key, found);
         List<String> findings = new ArrayList<>(managerStatus.findings());
         for (PostgresPod pod : pods) {
             String primary = managerStatus.primary();
@@ -147,33 +147,33 @@ public final class PostgresPods {
             }
         }
         return new PostgresGroup(
-                place.namespace(),
-                place.name(),
+                key.namespace(),
+                key.name(),
                 manager,
                 pods,
                 managerStatus.primary(),
                 managerStatus.notes(),
                 findings,
                 managerStatus.notChecked(),
-                managerStatus.login() == null ? login(place, found) : managerStatus.login());
+                managerStatus.login() == null ? login(key, found) : managerStatus.login());
     }
 
-    private PostgresManager manager(ClusterKey place) {
-        return switch (place.kind()) {
+    private PostgresManager manager(ClusterKey key) {
+        return switch (key.kind()) {
             case MUSTER -> PostgresManager.MUSTER;
             case CLOUD_NATIVE_PG -> PostgresManager.CLOUD_NATIVE_PG;
             case PATRONI -> PostgresManager.PATRONI;
-            case STATEFUL_SET, OTHER -> setManager(place);
+            case STATEFUL_SET, OTHER -> setManager(key);
         };
     }
 
     /** Determines whether another object, such as an operator's custom resource, owns the StatefulSet. */
-    private PostgresManager setManager(ClusterKey place) {
+    private PostgresManager setManager(ClusterKey key) {
         try {
             return Optional.ofNullable(client.apps()
                             .statefulSets()
-                            .inNamespace(place.namespace())
-                            .withName(place.name())
+                            .inNamespace(key.namespace())
+                            .withName(key.name())
                             .get())
                     .flatMap(set -> set.getMetadata().getOwnerReferences().stream()
                             .filter(owner -> Boolean.TRUE.equals(owner.getController()))
@@ -189,22 +189,22 @@ public final class PostgresPods {
         }
     }
 
-    private ManagerStatus id(ClusterKey place, List<Pod> found) {
+    private ManagerStatus managerStatus(ClusterKey key, List<Pod> found) {
         try {
-            return switch (place.kind()) {
-                case CLOUD_NATIVE_PG -> CloudNativePg.read(client, place.namespace(), place.name());
-                case PATRONI -> Patroni.read(client, place.namespace(), place.name(), found, now);
+            return switch (key.kind()) {
+                case CLOUD_NATIVE_PG -> CloudNativePg.read(client, key.namespace(), key.name());
+                case PATRONI -> Patroni.read(client, key.namespace(), key.name(), found, now);
                 case MUSTER, STATEFUL_SET, OTHER -> ManagerStatus.NONE;
             };
         } catch (KubernetesClientException e) {
             return ManagerStatus.unread("the status of the manager of %s/%s: %s"
-                    .formatted(place.namespace(), place.name(), unread("its objects", e)));
+                    .formatted(key.namespace(), key.name(), unread("its objects", e)));
         }
     }
 
-    private static PostgresPod pod(ClusterKey place, Pod pod) {
+    private static PostgresPod pod(ClusterKey key, Pod pod) {
         Map<String, String> labels = labels(pod);
-        String role = switch (place.kind()) {
+        String role = switch (key.kind()) {
             case CLOUD_NATIVE_PG -> role(CloudNativePg.role(labels));
             case PATRONI -> role(Patroni.role(labels));
             case MUSTER, STATEFUL_SET, OTHER -> null;
@@ -264,8 +264,8 @@ public final class PostgresPods {
         return Optional.empty();
     }
 
-    private static @Nullable LoginSecret login(ClusterKey place, List<Pod> pods) {
-        return switch (place.kind()) {
+    private static @Nullable LoginSecret login(ClusterKey key, List<Pod> pods) {
+        return switch (key.kind()) {
             case MUSTER -> own(pods.getFirst());
             case PATRONI -> LoginSecret.superuser(pods.getFirst()).orElse(null);
             case CLOUD_NATIVE_PG, STATEFUL_SET, OTHER -> null;

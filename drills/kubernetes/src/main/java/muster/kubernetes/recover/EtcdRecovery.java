@@ -88,8 +88,8 @@ public final class EtcdRecovery {
     }
 
     /** Returns the steps of a recovery. */
-    public static List<PlannedStep> steps(RecoveryEntry.Started begun) {
-        return PlannedStep.of(begun);
+    public static List<PlannedStep> steps(RecoveryEntry.Started startEntry) {
+        return PlannedStep.of(startEntry);
     }
 
     /**
@@ -120,16 +120,16 @@ public final class EtcdRecovery {
      * completed.
      */
     RecoveryResult finish(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
-        RecoveryEntry.Started begun = journal.begun();
-        List<PlannedStep> steps = PlannedStep.of(begun);
+        RecoveryEntry.Started startEntry = journal.begun();
+        List<PlannedStep> steps = PlannedStep.of(startEntry);
         perform(journal, steps.subList(border(steps), steps.size()), listener);
-        MemberReport survivor = verified(begun);
-        RecoveryResult ending = ending(journal, survivor);
-        for (RecoverableServer server : begun.servers()) {
-            script.step(server, "clear", begun.id(), "", Duration.ofSeconds(30));
+        MemberReport survivor = verified(startEntry);
+        RecoveryResult recoveryResult = ending(journal, survivor);
+        for (RecoverableServer server : startEntry.servers()) {
+            script.step(server, "clear", startEntry.id(), "", Duration.ofSeconds(30));
         }
         journal.append(new RecoveryEntry.Closed(Instant.now()));
-        return ending;
+        return recoveryResult;
     }
 
     /**
@@ -137,11 +137,11 @@ public final class EtcdRecovery {
      * restored the data that the drill had moved away, or somebody has restarted the other servers.
      */
     public boolean superseded(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Started begun = journal.begun();
-        if (!begun.rehearsed() && !begun.snapshot().isEmpty()) {
+        RecoveryEntry.Started startEntry = journal.begun();
+        if (!startEntry.rehearsed() && !startEntry.snapshot().isEmpty()) {
             return false;
         }
-        List<MemberReport> accounts = survey(begun.servers());
+        List<MemberReport> accounts = survey(startEntry.servers());
         return accounts.stream().noneMatch(MemberReport::reset)
                 && accounts.stream().anyMatch(MemberReport::serves);
     }
@@ -153,9 +153,9 @@ public final class EtcdRecovery {
      *     again
      */
     public void drop(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Started begun = journal.begun();
-        for (RecoverableServer server : begun.servers()) {
-            script.step(server, "drop", begun.id(), "", Duration.ofSeconds(30));
+        RecoveryEntry.Started startEntry = journal.begun();
+        for (RecoverableServer server : startEntry.servers()) {
+            script.step(server, "drop", startEntry.id(), "", Duration.ofSeconds(30));
         }
         journal.append(new RecoveryEntry.Closed(Instant.now()));
     }
@@ -170,7 +170,7 @@ public final class EtcdRecovery {
 
     private void perform(RecoveryJournal journal, List<PlannedStep> steps, RecoveryListener listener)
             throws InterruptedException {
-        RecoveryEntry.Started begun = journal.begun();
+        RecoveryEntry.Started startEntry = journal.begun();
         for (PlannedStep step : steps) {
             Optional<RecoveryEntry.Done> done = journal.done(step.name());
             if (done.isPresent()) {
@@ -179,9 +179,9 @@ public final class EtcdRecovery {
             }
             listener.begins(step);
             if (step.verb().equals(PlannedStep.RESET)) {
-                requireAllDown(begun);
+                requireAllDown(startEntry);
             }
-            String text = script.step(step.server(), step.verb(), begun.id(), step.word(), step.limit());
+            String text = script.step(step.server(), step.verb(), startEntry.id(), step.word(), step.limit());
             journal.append(new RecoveryEntry.Done(step.name(), Instant.now(), text));
             listener.done(step, text);
         }
@@ -193,10 +193,10 @@ public final class EtcdRecovery {
     }
 
     /** A server that has started again in the meantime would form a second cluster next to the rebuilt one. */
-    private void requireAllDown(RecoveryEntry.Started begun) throws InterruptedException {
-        for (RecoverableServer server : begun.servers()) {
-            if (!server.node().equals(begun.survivor())) {
-                script.step(server, "stopped", begun.id(), "", Duration.ofSeconds(20));
+    private void requireAllDown(RecoveryEntry.Started startEntry) throws InterruptedException {
+        for (RecoverableServer server : startEntry.servers()) {
+            if (!server.node().equals(startEntry.survivor())) {
+                script.step(server, "stopped", startEntry.id(), "", Duration.ofSeconds(20));
             }
         }
     }
@@ -206,30 +206,30 @@ public final class EtcdRecovery {
      * responds and the recovery will discard some of its data.
      */
     private void noteKeys(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Started begun = journal.begun();
-        MemberReport best = best(begun);
+        RecoveryEntry.Started startEntry = journal.begun();
+        MemberReport best = best(startEntry);
         if (best == null || journal.done(KEYS).isPresent()) {
             return;
         }
-        boolean loses =
-                best.answers() && (!begun.snapshot().isEmpty() || !best.node().equals(begun.survivor()));
+        boolean loses = best.answers()
+                && (!startEntry.snapshot().isEmpty() || !best.node().equals(startEntry.survivor()));
         if (loses
-                && steps(begun).stream()
+                && steps(startEntry).stream()
                         .noneMatch(step -> journal.done(step.name()).isPresent())) {
-            RecoverableServer server = server(begun, best.node());
+            RecoverableServer server = server(startEntry, best.node());
             write(journal.folder().resolve(KEYS), server == null ? "" : script.keys(server));
         }
         journal.append(new RecoveryEntry.Done(KEYS, Instant.now(), ""));
     }
 
-    private MemberReport verified(RecoveryEntry.Started begun) throws InterruptedException {
+    private MemberReport verified(RecoveryEntry.Started startEntry) throws InterruptedException {
         long giveUp = System.nanoTime() + SETTLES.toNanos();
         while (true) {
-            List<MemberReport> accounts = survey(begun.servers());
+            List<MemberReport> accounts = survey(startEntry.servers());
             String wrong = findProblem(accounts);
             if (wrong.isEmpty()) {
                 return accounts.stream()
-                        .filter(account -> account.node().equals(begun.survivor()))
+                        .filter(report -> report.node().equals(startEntry.survivor()))
                         .findFirst()
                         .orElseThrow();
             }
@@ -243,40 +243,41 @@ public final class EtcdRecovery {
 
     private static String findProblem(List<MemberReport> accounts) {
         long terms = accounts.stream()
-                .map(account -> account.place() == null ? -1 : account.place().term())
+                .map(report -> report.place() == null ? -1 : report.place().term())
                 .distinct()
                 .count();
-        for (MemberReport account : accounts) {
-            if (account.place() == null || !account.serves()) {
-                return "%s does not serve: %s".formatted(account.node(), account.describe());
+        for (MemberReport report : accounts) {
+            if (report.place() == null || !report.serves()) {
+                return "%s does not serve: %s".formatted(report.node(), report.describe());
             }
-            if (account.voters() != accounts.size()) {
-                return "%s knows %d voters of %d".formatted(account.node(), account.voters(), accounts.size());
+            if (report.voters() != accounts.size()) {
+                return "%s knows %d voters of %d".formatted(report.node(), report.voters(), accounts.size());
             }
         }
         return terms == 1 ? "" : "they are in different terms";
     }
 
     private static RecoveryResult ending(RecoveryJournal journal, MemberReport survivor) {
-        RecoveryEntry.Started begun = journal.begun();
-        RecoveryEntry.Done started = journal.done("start " + begun.survivor()).orElseThrow();
-        MemberReport best = best(begun);
+        RecoveryEntry.Started startEntry = journal.begun();
+        RecoveryEntry.Done started =
+                journal.done("start " + startEntry.survivor()).orElseThrow();
+        MemberReport best = best(startEntry);
         long bestRevision =
                 best == null || best.place() == null ? 0 : best.place().revision();
         DiscardedData loss = DiscardedData.of(
                 best == null ? "" : best.node(),
                 bestRevision,
-                kept(begun, started),
+                kept(startEntry, started),
                 read(journal.folder().resolve(KEYS)));
         write(journal.folder().resolve(LOST), String.join("\n", loss.keys()) + "\n");
-        MemberReport.RaftPosition place = survivor.place();
+        MemberReport.RaftPosition position = survivor.place();
         return new RecoveryResult(
                 survivor.voters(),
-                place == null ? 0 : place.term(),
-                Duration.between(begun.at(), started.at()),
-                Duration.between(begun.at(), Instant.now()),
+                position == null ? 0 : position.term(),
+                Duration.between(startEntry.at(), started.at()),
+                Duration.between(startEntry.at(), Instant.now()),
                 loss,
-                journal.done("copy " + begun.survivor())
+                journal.done("copy " + startEntry.survivor())
                         .map(RecoveryEntry.Done::output)
                         .orElse(""));
     }
@@ -286,26 +287,26 @@ public final class EtcdRecovery {
      * revision was known, it is that one. Otherwise it is the first revision that the survivor reported after the
      * reset.
      */
-    private static long kept(RecoveryEntry.Started begun, RecoveryEntry.Done started) {
-        Optional<MemberReport.RaftPosition> own = begun.accounts().stream()
-                .filter(account -> account.node().equals(begun.survivor()))
+    private static long kept(RecoveryEntry.Started startEntry, RecoveryEntry.Done started) {
+        Optional<MemberReport.RaftPosition> own = startEntry.accounts().stream()
+                .filter(report -> report.node().equals(startEntry.survivor()))
                 .map(MemberReport::place)
                 .filter(Objects::nonNull)
                 .findFirst();
         Matcher matcher = REVISION.matcher(started.output());
         long first = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
-        return begun.snapshot().isEmpty()
+        return startEntry.snapshot().isEmpty()
                 ? own.map(MemberReport.RaftPosition::revision).orElse(first)
                 : first;
     }
 
-    private static @Nullable MemberReport best(RecoveryEntry.Started begun) {
-        List<MemberReport> ranked = new SurvivorSelection(begun.site(), begun.accounts()).ranked();
+    private static @Nullable MemberReport best(RecoveryEntry.Started startEntry) {
+        List<MemberReport> ranked = new SurvivorSelection(startEntry.site(), startEntry.accounts()).ranked();
         return ranked.isEmpty() ? null : ranked.getFirst();
     }
 
-    private static @Nullable RecoverableServer server(RecoveryEntry.Started begun, String node) {
-        return begun.servers().stream()
+    private static @Nullable RecoverableServer server(RecoveryEntry.Started startEntry, String node) {
+        return startEntry.servers().stream()
                 .filter(server -> server.node().equals(node))
                 .findFirst()
                 .orElse(null);

@@ -28,13 +28,13 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
      * Returns all steps in order: stop every server, copy and reset the survivor, then let the others join it one
      * at a time.
      */
-    static List<PlannedStep> of(RecoveryEntry.Started begun) {
+    static List<PlannedStep> of(RecoveryEntry.Started startEntry) {
         List<PlannedStep> steps = new ArrayList<>();
-        RecoverableServer survivor = begun.servers().stream()
-                .filter(server -> server.node().equals(begun.survivor()))
+        RecoverableServer survivor = startEntry.servers().stream()
+                .filter(server -> server.node().equals(startEntry.survivor()))
                 .findFirst()
                 .orElseThrow();
-        for (RecoverableServer server : begun.servers()) {
+        for (RecoverableServer server : startEntry.servers()) {
             steps.add(new PlannedStep(
                     server, "stop", "", Duration.ofSeconds(100), ShellCommand.of("systemctl", "stop", "k3s")));
         }
@@ -49,17 +49,19 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
                         "-a",
                         database + "/etcd",
                         database + "/snapshots",
-                        "%s/muster-recovery-%s/".formatted(database, begun.id()))));
+                        "%s/muster-recovery-%s/".formatted(database, startEntry.id()))));
         ShellCommand reset = ShellCommand.of("k3s", "server", "--cluster-reset");
         steps.add(new PlannedStep(
                 survivor,
                 RESET,
-                begun.snapshot(),
+                startEntry.snapshot(),
                 Duration.ofMinutes(4),
-                begun.snapshot().isEmpty() ? reset : reset.with("--cluster-reset-restore-path=" + begun.snapshot())));
+                startEntry.snapshot().isEmpty()
+                        ? reset
+                        : reset.with("--cluster-reset-restore-path=" + startEntry.snapshot())));
         steps.add(new PlannedStep(
                 survivor, "start", "", Duration.ofMinutes(3), ShellCommand.of("systemctl", "start", "k3s")));
-        for (RecoverableServer server : begun.servers()) {
+        for (RecoverableServer server : startEntry.servers()) {
             if (!server.equals(survivor)) {
                 steps.add(new PlannedStep(
                         server,
@@ -69,7 +71,7 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
                         ShellCommand.of(
                                 "mv",
                                 server.data() + "/server/db/etcd",
-                                "%s/server/db/etcd-muster-%s".formatted(server.data(), begun.id()))));
+                                "%s/server/db/etcd-muster-%s".formatted(server.data(), startEntry.id()))));
                 steps.add(new PlannedStep(
                         server,
                         "join",

@@ -83,13 +83,14 @@ public final class QuorumRecoveryAction implements Procedure {
         String snapshot = restores ? recovery.saved(spared) : "";
         MemberReport survivor = new SurvivorSelection(recoveryContext.site(), accounts)
                 .choose(restores ? spared.node() : null, Set.of(), restores);
-        RecoveryEntry.Started begun = begun(accounts, survivor.node(), snapshot);
-        try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), begun)) {
+        RecoveryEntry.Started startEntry = begun(accounts, survivor.node(), snapshot);
+        try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), startEntry)) {
             prepare(recovery, journal, adapt(listener));
             left = true;
-            EtcdRecovery.RecoveryResult ending = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
+            EtcdRecovery.RecoveryResult recoveryResult = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
             left = false;
-            return describe(begun, survivor, ending, journal.folder().resolve(EtcdRecovery.LOST));
+            return describe(
+                    startEntry, survivor, recoveryResult, journal.folder().resolve(EtcdRecovery.LOST));
         }
     }
 
@@ -162,28 +163,31 @@ public final class QuorumRecoveryAction implements Procedure {
     }
 
     private static String describe(
-            RecoveryEntry.Started begun, MemberReport survivor, EtcdRecovery.RecoveryResult ending, Path lostKeys) {
-        return "%s continued with %s; etcd served after %s, %d of %d servers voted after %s, in term %d; %s; its data from before: %s"
+            RecoveryEntry.Started startEntry,
+            MemberReport survivor,
+            EtcdRecovery.RecoveryResult recoveryResult,
+            Path lostKeys) {
+        return "%s continued with %s; etcd served after %s, %d of %d servers voted after %s, in term %d; %s; its previous data: %s"
                 .formatted(
                         survivor.node(),
-                        begun.snapshot().isEmpty()
+                        startEntry.snapshot().isEmpty()
                                 ? "its own data"
-                                : "the snapshot " + begun.snapshot().replaceAll(".*/", ""),
-                        seconds(ending.serves()),
-                        ending.voters(),
-                        begun.servers().size(),
-                        seconds(ending.whole()),
-                        ending.term(),
-                        lost(ending.loss(), lostKeys),
-                        ending.copy());
+                                : "the snapshot " + startEntry.snapshot().replaceAll(".*/", ""),
+                        seconds(recoveryResult.serves()),
+                        recoveryResult.voters(),
+                        startEntry.servers().size(),
+                        seconds(recoveryResult.whole()),
+                        recoveryResult.term(),
+                        lost(recoveryResult.loss(), lostKeys),
+                        recoveryResult.copy());
     }
 
     private static String lost(DiscardedData loss, Path lostKeys) {
         if (loss.revisions() == 0) {
-            return "nothing that it had is thrown away";
+            return "none of its data is discarded";
         }
         String more = loss.keys().size() > NAMED_KEYS ? ", …, all in " + lostKeys : "";
-        return "%d revisions are thrown away, %d to %d, which changed %d keys (%s%s)"
+        return "%d revisions are discarded, %d to %d, which changed %d keys (%s%s)"
                 .formatted(
                         loss.revisions(),
                         loss.kept() + 1,

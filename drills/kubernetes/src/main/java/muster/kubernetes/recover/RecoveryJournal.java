@@ -48,8 +48,8 @@ public final class RecoveryJournal implements AutoCloseable {
      * @param root the local folder with the records of all recoveries
      * @throws UserException if it cannot be written; then the cluster must not be changed
      */
-    public static RecoveryJournal begin(Path root, RecoveryEntry.Started begun) {
-        return new RecoveryJournal(StepLog.begin(root.resolve(begun.id()), begun));
+    public static RecoveryJournal begin(Path root, RecoveryEntry.Started startEntry) {
+        return new RecoveryJournal(StepLog.begin(root.resolve(startEntry.id()), startEntry));
     }
 
     /** Returns the journal's folder. */
@@ -85,8 +85,8 @@ public final class RecoveryJournal implements AutoCloseable {
     }
 
     private static boolean isOpen(List<RecoveryEntry> lines, String site) {
-        return lines.getFirst() instanceof RecoveryEntry.Started begun
-                && begun.site().equals(site)
+        return lines.getFirst() instanceof RecoveryEntry.Started startEntry
+                && startEntry.site().equals(site)
                 && isOpen(lines);
     }
 

@@ -43,8 +43,8 @@ final class RecoveryScript {
             if (!result.ok()) {
                 return MemberReport.closed(server.node(), result.describe());
             }
-            MemberReport account = MemberReport.of(server.node(), result.out());
-            return account.silent() ? account.withEnd(logEnd(server)) : account;
+            MemberReport report = MemberReport.of(server.node(), result.out());
+            return report.silent() ? report.withEnd(logEnd(server)) : report;
         } catch (ClusterException | UserException e) {
             return MemberReport.closed(server.node(), String.valueOf(e.getMessage()));
         }

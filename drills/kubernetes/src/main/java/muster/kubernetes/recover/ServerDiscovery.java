@@ -162,7 +162,7 @@ public final class ServerDiscovery {
                             "%s uses an external datastore (%s), not embedded etcd",
                             host,
                             endpoint),
-                    "recover that database by its own means");
+                    "recover that database with its own tools");
         }
         if (server.survey().sqlite() && !server.survey().wal()) {
             throw new UserException(

@@ -98,7 +98,7 @@ public final class SurvivorSelection {
             throw new UserException(
                     ErrorMessage.of(
                             "newest-server-unknown",
-                            "cannot read the last raft index of %s, so that the server with the newest data is unknown",
+                            "cannot read the last raft index of %s, so the server with the newest data is unknown",
                             silent),
                     Suggestion.of(
                             "ssh %s systemctl start k3s, wait a minute, and start again; or name the one to keep: --survivor NODE",
@@ -172,7 +172,7 @@ public final class SurvivorSelection {
                             survivor.node(),
                             needed >> 20,
                             survivor.roomBytes() >> 20),
-                    "make room there, below its K3s data directory");
+                    "free disk space in its K3s data directory");
         }
     }
 }

@@ -36,7 +36,7 @@ abstract class AbstractPodSite extends NodeSite {
     @Override
     public final Optional<String> latencyCaveat() {
         return Optional.of(
-                "each server is asked through an SSH tunnel to its node, in which a query takes %.1f ms; behind it a refused connection shows as one that breaks off"
+                "each server is reached through an SSH tunnel to its node, where a query takes %.1f ms; the tunnel reports a refused connection as a closed one"
                         .formatted(queryLimit.toNanos() / 1e6));
     }
 }

@@ -31,9 +31,9 @@ public record CloudNativePgSwitchoverFault(ApiServers api, String namespace, Str
     public FaultScripts scripts(ShellCommand command, ManagedServer from, ManagedServer to) {
         return new FaultScripts(
                 command.with("is-primary", from.pod().name(), from.pod().api()),
-                command.with("moved").with(ManagedServer.describe(from, to)),
-                command.with("return").with(from.describe()),
-                command.with("serves").with(from.describe()));
+                command.with("moved").with(ManagedServer.arguments(from, to)),
+                command.with("return").with(from.arguments()),
+                command.with("serves").with(from.arguments()));
     }
 
     @Override

@@ -46,21 +46,21 @@ final class HostPromotion implements Procedure {
     }
 
     @Override
-    public String perform(Guards session, ProgressListener witness) throws InterruptedException {
+    public String perform(Guards session, ProgressListener listener) throws InterruptedException {
         for (Member other : others) {
-            step(ALLOW, other, CONFIRMS, session, witness);
+            step(ALLOW, other, CONFIRMS, session, listener);
         }
-        return step("promote", standby, PROMOTES, session, witness);
+        return step("promote", standby, PROMOTES, session, listener);
     }
 
-    private String step(String verb, Member member, Duration limit, Guards session, ProgressListener witness)
+    private String step(String verb, Member member, Duration limit, Guards session, ProgressListener listener)
             throws InterruptedException {
-        witness.begins(verb, member.name());
+        listener.begins(verb, member.name());
         Shell.Result result = session.run(member.node(), commands.apply(verb, member), limit);
         if (!result.ok()) {
             throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
         }
-        witness.done(result.describe());
+        listener.done(result.describe());
         return result.describe();
     }
 

@@ -14,7 +14,7 @@ import muster.kubernetes.postgres.ManagedPod;
 public record ManagedServer(ManagedPod pod, URI client) {
 
     /** Returns the script arguments that identify the old and the new primary: name and API address of each. */
-    static List<String> describe(ManagedServer from, ManagedServer to) {
+    static List<String> arguments(ManagedServer from, ManagedServer to) {
         return List.of(from.pod.name(), from.pod.api(), to.pod.name(), to.pod.api());
     }
 
@@ -22,7 +22,7 @@ public record ManagedServer(ManagedPod pod, URI client) {
      * Returns the script arguments that identify this server. The UID distinguishes its pod from an earlier one
      * with the same name.
      */
-    List<String> describe() {
+    List<String> arguments() {
         return List.of(pod.uid(), pod.name(), pod.api());
     }
 

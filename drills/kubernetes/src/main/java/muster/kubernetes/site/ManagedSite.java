@@ -22,7 +22,7 @@ import muster.kubernetes.postgres.PostgresManager;
  */
 public final class ManagedSite extends AbstractPodSite {
 
-    private final ManagedInstance kept;
+    private final ManagedInstance instance;
     private final FaultPolicy policy;
 
     /**
@@ -43,25 +43,25 @@ public final class ManagedSite extends AbstractPodSite {
      * Creates the site. It connects at the first request.
      *
      * @param location the cluster on which the pods run; a drill locks the nodes that its identity lists
-     * @param kept the servers and their manager
+     * @param instance the servers and their manager
      * @param access the access to the nodes; closed with this object
      * @param policy the permitted faults
      * @param queryLimit how long one status request takes on the path that the clients use
      */
     public ManagedSite(
             PodSite.PodPlace location,
-            ManagedInstance kept,
+            ManagedInstance instance,
             NodeAccess access,
             FaultPolicy policy,
             Duration queryLimit) {
         super(location, access, queryLimit);
-        this.kept = kept;
+        this.instance = instance;
         this.policy = policy;
     }
 
     @Override
     public List<Member> members() {
-        return kept.servers().stream().map(ManagedServer::member).toList();
+        return instance.servers().stream().map(ManagedServer::member).toList();
     }
 
     @Override
@@ -78,9 +78,9 @@ public final class ManagedSite extends AbstractPodSite {
                             switchover.member().name()),
                     "set target: primary in the drill");
         }
-        return kept.switchover()
+        return instance.switchover()
                 .scripts(
-                        nodeScripts().command(kept.switchover().script()),
+                        nodeScripts().command(instance.switchover().script()),
                         server(switchover.member()),
                         successor(switchover.others()));
     }
@@ -88,14 +88,14 @@ public final class ManagedSite extends AbstractPodSite {
     @Override
     public Optional<ManagerRequest> order(ResolvedFault fault) {
         return fault instanceof ResolvedFault.Switchover switchover
-                ? kept.switchover().order(server(switchover.member()), successor(switchover.others()))
+                ? instance.switchover().order(server(switchover.member()), successor(switchover.others()))
                 : Optional.empty();
     }
 
     @Override
     public Optional<String> blastRadius(ResolvedFault fault) {
         return fault instanceof ResolvedFault.Switchover
-                ? Optional.of(kept.switchover().describe(fault.member().name()))
+                ? Optional.of(instance.switchover().describe(fault.member().name()))
                 : Optional.empty();
     }
 
@@ -119,15 +119,15 @@ public final class ManagedSite extends AbstractPodSite {
                         "managed-by-operator",
                         "%s is managed by %s, which would interfere with %s",
                         member.name(),
-                        kept.manager().title(),
+                        instance.manager().title(),
                         what),
                 Suggestion.of(
                         "muster run %s --site %s --statefulset %s",
-                        kept.manager().drill().orElseThrow(), name(), pods()));
+                        instance.manager().drill().orElseThrow(), name(), pods()));
     }
 
     private ManagedServer server(Member member) {
-        return kept.servers().stream()
+        return instance.servers().stream()
                 .filter(server -> server.pod().name().equals(member.name()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no pod " + member.name()));

@@ -68,7 +68,7 @@ final class NodeLossFault {
 
     /** Describes what else is lost with the node of a pod. */
     String blastRadius(Member pod) {
-        return "with it goes %s: of %d etcd voters, quorum %d, %d stay"
+        return "also affects %s: of %d etcd voters, quorum %d, %d remain"
                 .formatted(
                         pod.node(),
                         servers.size(),
@@ -106,7 +106,7 @@ final class NodeLossFault {
             throw new UserException(
                     ErrorMessage.of(
                             "no-other-server",
-                            "%s: every PostgreSQL server of its set is on %s: nothing would be left to promote",
+                            "%s: every PostgreSQL server of its set is on %s: no standby would remain to promote",
                             pod.name(),
                             pod.node()),
                     Suggestion.of(

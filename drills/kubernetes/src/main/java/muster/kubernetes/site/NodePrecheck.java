@@ -49,7 +49,7 @@ final class NodePrecheck {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UserException(
-                    ErrorMessage.of("cancelled", "cancelled before %s was asked", node), "start again", e);
+                    ErrorMessage.of("cancelled", "cancelled before %s was checked", node), "start again", e);
         }
     }
 }

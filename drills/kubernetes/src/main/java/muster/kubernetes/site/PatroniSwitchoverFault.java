@@ -21,12 +21,12 @@ public record PatroniSwitchoverFault() implements ManagerSwitchover {
 
     @Override
     public FaultScripts scripts(ShellCommand command, ManagedServer from, ManagedServer to) {
-        List<String> both = ManagedServer.describe(from, to);
+        List<String> both = ManagedServer.arguments(from, to);
         return new FaultScripts(
                 command.with("switchover").with(both),
                 command.with("moved").with(both),
-                command.with("return").with(from.describe()),
-                command.with("serves").with(from.describe()));
+                command.with("return").with(from.arguments()),
+                command.with("serves").with(from.arguments()));
     }
 
     @Override

@@ -46,7 +46,7 @@ final class QuotaFullFault {
         if (!result.ok()) {
             throw new UserException(
                     ErrorMessage.of("quota-check-failed", "%s", result.describe()),
-                    "install curl on every server, and for the rehearsal give every server --etcd-arg=quota-backend-bytes=104857600 (100 MiB; K3s's own is 2 GiB)");
+                    "install curl on every server, and for the drill give every server --etcd-arg=quota-backend-bytes=104857600 (100 MiB; K3s's own is 2 GiB)");
         }
     }
 

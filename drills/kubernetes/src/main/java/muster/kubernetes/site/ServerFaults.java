@@ -110,7 +110,7 @@ final class ServerFaults {
     private void requireClientsComeIn(ResolvedFault.Impair impair) {
         if (impair.from() != CutScope.PEERS && server(impair.member()).tunnelled()) {
             throw ServerSite.unsupported(
-                    "%s: its clients come through a tunnel to its own host, whose packets no filter sees: choose its peers"
+                    "%s: its clients connect through a tunnel on its own host, which a packet filter cannot block: choose its peers"
                             .formatted(impair.member().name()));
         }
     }

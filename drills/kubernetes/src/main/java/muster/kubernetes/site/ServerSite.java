@@ -159,7 +159,7 @@ public final class ServerSite extends NodeSite {
                 .toList();
         return through.isEmpty()
                 ? Optional.empty()
-                : Optional.of("%s %s asked through a tunnel, which adds its own time and hides that a port refuses"
+                : Optional.of("%s %s reached through a tunnel, which adds latency and hides refused connections"
                         .formatted(
                                 through.stream().collect(Collectors.joining(", ")),
                                 through.size() == 1 ? "is" : "are"));

@@ -175,7 +175,7 @@ public final class SshAccess implements NodeAccess {
                     "script-killed",
                     "%s: the script was %s after %d ms: %s",
                     node,
-                    result == null ? "given up, and its node kills it," : "killed",
+                    result == null ? "cancelled, and its node will kill it," : "killed",
                     deadline.toMillis(),
                     result == null ? ended.describe() : result.describe()));
         }

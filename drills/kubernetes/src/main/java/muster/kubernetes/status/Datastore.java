@@ -73,11 +73,10 @@ public record Datastore(Kind kind, String description) {
                     case EMBEDDED_ETCD ->
                         "embedded etcd, a member in each server: the etcd drills apply, and a member fails with its server";
                     case SQLITE ->
-                        "SQLite, one file on the only server: there is nothing to elect and nothing to fail over to, so etcd drills do not apply. "
-                                + "What applies: stopping the server and watching the pods continue; K3s turns it into etcd by cluster-init";
+                        "SQLite, one file on the only server: there is no election and no failover, so etcd drills do not apply. You can stop the server and check that pods keep running. cluster-init migrates it to etcd";
                     case EXTERNAL_POSTGRES ->
                         "PostgreSQL outside the cluster. " + NO_QUORUM
-                                + "What applies is its own failover: muster status --servers postgresql://HOST/DATABASE";
+                                + "To inspect its failover: muster status --servers postgresql://HOST/DATABASE";
                     case EXTERNAL_MYSQL ->
                         "MySQL or MariaDB outside the cluster. " + NO_QUORUM + "Muster does not support it";
                     case EXTERNAL_ETCD ->
@@ -87,7 +86,7 @@ public record Datastore(Kind kind, String description) {
                     case NOT_ETCD ->
                         "not embedded etcd, since no node has the role etcd: SQLite, or a database outside. "
                                 + "A server's files show which one (--ssh, --agent). Etcd drills do not apply";
-                    case UNKNOWN -> "not seen: neither an API server nor a server's files could be read";
+                    case UNKNOWN -> "unknown: neither an API server nor a server's files could be read";
                 });
     }
 

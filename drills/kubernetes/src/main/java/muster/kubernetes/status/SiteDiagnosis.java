@@ -163,7 +163,7 @@ public final class SiteDiagnosis {
         unseen.addAll(api.notChecked());
         unseen.addAll(api.malformed());
         if (Math.abs(api.aheadSeconds()) > CLOCK_SECONDS) {
-            findings.add("the API server's clock is %d s %s ours; ages are counted by its clock"
+            findings.add("the API server's clock is %d s %s ours; ages use its clock"
                     .formatted(Math.abs(api.aheadSeconds()), api.aheadSeconds() > 0 ? "ahead of" : "behind"));
         }
     }
@@ -202,7 +202,7 @@ public final class SiteDiagnosis {
         if (!names.isEmpty()) {
             for (String name : annotated) {
                 if (!names.contains(name)) {
-                    findings.add("a node says that it has the member %s, which etcd does not have".formatted(name));
+                    findings.add("a node reports the member %s, which etcd does not have".formatted(name));
                 }
             }
         }
@@ -253,7 +253,7 @@ public final class SiteDiagnosis {
 
     private String labelled() {
         long voters = facts.values().stream().filter(NodeFacts::etcd).count();
-        return "not known: %s the role etcd, and EtcdIsVoter tells who is a member, not who is alive"
+        return "not known: %s the role etcd, and EtcdIsVoter shows membership, not liveness"
                 .formatted(voters == 1 ? "1 node has" : voters + " nodes have");
     }
 
@@ -271,7 +271,7 @@ public final class SiteDiagnosis {
         if (quorum.tolerates() == 0) {
             return arithmetic + ": no server may fail; the next failure stops the API";
         }
-        return "%s: %d more %s may fail; with one more than that the API stops, and running pods continue"
+        return "%s: %d more %s may fail; a further failure stops the API, but running pods continue"
                 .formatted(arithmetic, quorum.tolerates(), quorum.tolerates() == 1 ? "server" : "servers");
     }
 

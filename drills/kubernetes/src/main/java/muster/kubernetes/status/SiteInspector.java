@@ -176,7 +176,7 @@ public final class SiteInspector implements AutoCloseable {
             switch (Objects.requireNonNull(e.getCause())) {
                 case UserException operator -> throw operator;
                 case InterruptedException interrupted -> throw interrupted;
-                default -> throw new IllegalStateException("looking must not fail", e.getCause());
+                default -> throw new IllegalStateException("a status query must not fail", e.getCause());
             }
         }
     }

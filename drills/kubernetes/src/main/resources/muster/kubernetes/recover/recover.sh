@@ -256,7 +256,7 @@ case $verb in
             needed=$(($(bytes "$database" | grep . || echo 0) + $(bytes "$snapshots" | grep . || echo 0)))
             room=$(df --output=avail -B1 "$data/server/db" | tail -n 1 | tr -d ' ')
             [ $((needed + (64 << 20))) -le "$room" ] ||
-                fail "the copy takes $((needed >> 20)) MiB, and $data/server/db has $((room >> 20)) MiB free: make room there"
+                fail "the copy takes $((needed >> 20)) MiB, and $data/server/db has $((room >> 20)) MiB free: free disk space there"
             rm -rf "$copy.part"
             mkdir -m 700 "$copy.part"
             [ ! -d "$database" ] || cp -a "$database" "$copy.part/etcd"

@@ -223,7 +223,7 @@ final class SiteDoctorTest {
     @Test
     void nearlyFullDisk_isReported() {
         checkups.put("n2", new NodeCheckup(0, List.of(), 0, 9 * GIBIBYTE, 100 * GIBIBYTE, NOW));
-        unwell("n2", "disk", "9 GiB of 100 GiB free", "make room");
+        unwell("n2", "disk", "9 GiB of 100 GiB free", "free disk space");
     }
 
     @Test
@@ -257,7 +257,7 @@ final class SiteDoctorTest {
     @Test
     void newestSnapshot_mustBeYoungerThanOneDay() {
         checkups.replaceAll((node, each) -> new NodeCheckup(0, List.of(), 0, 50L, 100L, null));
-        unwell("etcd", "snapshot", "there is none", "k3s etcd-snapshot save");
+        unwell("etcd", "snapshot", "none on any", "k3s etcd-snapshot save");
         checkups.put("n2", new NodeCheckup(0, List.of(), 0, 50L, 100L, NOW.minus(Duration.ofHours(25))));
         unwell("etcd", "snapshot", "the newest is 25 h old, on n2", "k3s etcd-snapshot save");
         checkups.put("n3", new NodeCheckup(0, List.of(), 0, 50L, 100L, NOW.minus(Duration.ofHours(23))));

@@ -76,7 +76,7 @@ final class FullVolumeTest {
                             .hasLineCount(1)
                             .matches(
                                     "postgres-1: its volume has 0 MiB free, and copies of its \\d+ MiB of data may need \\d+ MiB");
-                    assertThat(refused.remedy()).contains("bigger claim");
+                    assertThat(refused.remedy()).contains("larger volume claim");
                 });
     }
 

@@ -91,10 +91,10 @@ class PodSearchTest {
                 "name":"postgres","ports":[{"containerPort":5432}],"readinessProbe":{"httpGet":{"path":"/readyz",
                 "port":8000,"scheme":"%2$s"}}}]},"status":{"phase":"Running","podIP":"10.42.%1$d.7"}}""";
         pods(pod.formatted(1, "HTTPS"), pod.formatted(2, "HTTP"));
-        ManagedCluster kept =
+        ManagedCluster managed =
                 search.managed(new PodSet("muster-postgres", "shop")).orElseThrow();
-        assertThat(kept.group().service()).isEqualTo("shop-rw");
-        assertThat(kept.pods())
+        assertThat(managed.group().service()).isEqualTo("shop-rw");
+        assertThat(managed.pods())
                 .containsExactly(
                         new ManagedPod("shop-1", "uid-1", "n1", "10.42.1.7", "https://10.42.1.7:8000", false),
                         new ManagedPod("shop-2", "uid-2", "n2", "10.42.2.7", "http://10.42.2.7:8000", false));
@@ -113,10 +113,10 @@ class PodSearchTest {
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"shop-sync","annotations":{
                 "leader":"postgres-1","sync_standby":"postgres-2"}}}""");
         for (String name : List.of("shop", "postgres")) {
-            ManagedCluster kept =
+            ManagedCluster managed =
                     search.managed(new PodSet("muster-postgres", name)).orElseThrow();
-            assertThat(kept.group().title()).isEqualTo("muster-postgres/shop");
-            assertThat(kept.pods())
+            assertThat(managed.group().title()).isEqualTo("muster-postgres/shop");
+            assertThat(managed.pods())
                     .containsExactly(
                             new ManagedPod("postgres-1", "uid-1", "n1", "10.42.1.7", "https://10.42.1.7:8443", false),
                             new ManagedPod("postgres-2", "uid-2", "n2", "10.42.2.7", "http://10.42.2.7:8008", true));

@@ -327,7 +327,7 @@ final class PostgresPodsTest {
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"pg-leader","namespace":"db","annotations":{
                 "leader":"pg-0","renewTime":"2026-11-21T11:59:30+00:00","transitions":"0","ttl":"30"}}}""");
         assertThat(only().findings())
-                .containsExactly("Patroni's leader lock of pg-0 has run out: renewed 60 s ago, ttl 30 s");
+                .containsExactly("Patroni's leader lock of pg-0 has expired: renewed 60 s ago, ttl 30 s");
     }
 
     @Test

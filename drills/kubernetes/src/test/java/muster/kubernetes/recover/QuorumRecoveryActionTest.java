@@ -61,7 +61,7 @@ class QuorumRecoveryActionTest {
 
         assertThat(output)
                 .startsWith("n3 continued with its own data")
-                .contains("3 of 3 servers voted", "nothing that it had");
+                .contains("3 of 3 servers voted", "none of its data");
         assertThat(nodes.gated)
                 .containsExactly(
                         "stop n1",
@@ -135,8 +135,8 @@ class QuorumRecoveryActionTest {
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
             assertThat(recovery.superseded(journal)).isFalse();
-            EtcdRecovery.RecoveryResult ending = recovery.run(journal, reported());
-            assertThat(ending.voters()).isEqualTo(3);
+            EtcdRecovery.RecoveryResult recoveryResult = recovery.run(journal, reported());
+            assertThat(recoveryResult.voters()).isEqualTo(3);
         }
         assertThat(nodes.straight).doesNotContain("reset n3").containsSubsequence("join n1", "join n2", "clear n3");
     }
@@ -193,7 +193,7 @@ class QuorumRecoveryActionTest {
 
         assertThat(output)
                 .startsWith("n3 continued with the snapshot muster-drill-n3-1;")
-                .contains("50 revisions are thrown away, 701 to 750, which changed 1 keys (/registry/late)");
+                .contains("50 revisions are discarded, 701 to 750, which changed 1 keys (/registry/late)");
         assertThat(nodes.words).contains("reset /data/snapshots/muster-drill-n3-1");
     }
 
@@ -263,15 +263,15 @@ class QuorumRecoveryActionTest {
         }
 
         private Shell.Result answer(ShellCommand command, List<String> log) throws InterruptedException {
-            String verb = command.describe().get(0);
-            String node = command.describe().get(1);
+            String verb = command.words().get(0);
+            String node = command.words().get(1);
             String what = verb + " " + node;
             if (Thread.interrupted() || what.equals(interrupts)) {
                 interrupts = "";
                 throw new InterruptedException();
             }
             log.add(what);
-            words.add(verb + " " + command.describe().get(4));
+            words.add(verb + " " + command.words().get(4));
             Thread waiting = caller;
             if (what.equals(interruptsCaller) && waiting != null) {
                 waiting.interrupt();

@@ -28,7 +28,7 @@ class ServerDiscoveryTest {
 
     /** A server without an entry cannot be reached. Only the second query has an argument: the data directory. */
     private final ShellOnlyAccess access = node -> (command, limit) -> {
-        String text = (command.describe().isEmpty() ? surveys : facts).get(node);
+        String text = (command.words().isEmpty() ? surveys : facts).get(node);
         if (text == null) {
             throw new ClusterException(ErrorMessage.of("test", "%s cannot be reached by ssh", node));
         }
@@ -59,36 +59,36 @@ class ServerDiscoveryTest {
 
     @Test
     void servers_areFoundWithAddressAndDataDirectory() throws Exception {
-        ServerDiscovery.DiscoveredCluster found = find("n3", "n1", "n2");
-        assertThat(found.servers())
+        ServerDiscovery.DiscoveredCluster discovered = find("n3", "n1", "n2");
+        assertThat(discovered.servers())
                 .containsExactly(
                         new RecoverableServer("n3", "10.0.0.3", "/var/lib/rancher/k3s"),
                         new RecoverableServer("n1", "10.0.0.1", "/data"),
                         new RecoverableServer("n2", "10.0.0.2", "/var/lib/rancher/k3s"));
-        assertThat(found.authority()).isEqualTo("ca");
-        found.requireEveryVoter();
+        assertThat(discovered.authority()).isEqualTo("ca");
+        discovered.requireEveryVoter();
     }
 
     @Test
     void omittedVoter_isNamed() throws Exception {
-        ServerDiscovery.DiscoveredCluster found = find("n1", "n2");
-        assertRefused(found::requireEveryVoter, "etcd also has the voter n3-c (10.0.0.3)", "add its server");
+        ServerDiscovery.DiscoveredCluster discovered = find("n1", "n2");
+        assertRefused(discovered::requireEveryVoter, "etcd also has the voter n3-c (10.0.0.3)", "add its server");
     }
 
     @Test
     void unreachableServer_countsAsTheRemainingVoter() throws Exception {
         surveys.remove("n3");
-        ServerDiscovery.DiscoveredCluster found = find("n1", "n2", "n3");
-        assertThat(found.servers()).extracting(RecoverableServer::node).containsExactlyElementsOf(ALL);
-        found.requireEveryVoter();
+        ServerDiscovery.DiscoveredCluster discovered = find("n1", "n2", "n3");
+        assertThat(discovered.servers()).extracting(RecoverableServer::node).containsExactlyElementsOf(ALL);
+        discovered.requireEveryVoter();
     }
 
     @Test
     void stoppedSurvivor_mustBeStartedBecauseVotersAreUnknown() throws Exception {
         facts.put("n1", "unit k3s\naddresses 10.0.0.1\nauthority ca\n");
-        ServerDiscovery.DiscoveredCluster found = find("n1", "n2", "n3");
+        ServerDiscovery.DiscoveredCluster discovered = find("n1", "n2", "n3");
         assertRefused(
-                found::requireEveryVoter, "K3s does not run on n1", "ssh n1 systemctl start --no-block k3s, wait");
+                discovered::requireEveryVoter, "K3s does not run on n1", "ssh n1 systemctl start --no-block k3s, wait");
     }
 
     @Test

@@ -101,7 +101,7 @@ class HostileTextTest {
         private void recover(String text) throws InterruptedException {
             List<SiteServer> servers = servers(text);
             fill(servers, this::shell);
-            RecoveryEntry.Started begun = new RecoveryEntry.Started(
+            RecoveryEntry.Started startEntry = new RecoveryEntry.Started(
                     "20261121T064905Z",
                     "home",
                     Instant.now(),
@@ -112,7 +112,8 @@ class HostileTextTest {
                             .toList(),
                     List.of());
             List<String> done = new ArrayList<>();
-            try (RecoveryJournal journal = RecoveryJournal.begin(folder.resolve(begun.id() + text.length()), begun)) {
+            try (RecoveryJournal journal =
+                    RecoveryJournal.begin(folder.resolve(startEntry.id() + text.length()), startEntry)) {
                 new EtcdRecovery((ShellOnlyAccess) this::shell).run(journal, new EtcdRecovery.RecoveryListener() {
                     @Override
                     public void begins(PlannedStep step) {}

@@ -95,7 +95,7 @@ class ManagedSiteTest {
         List<Member> members = theirs.members();
         ResolvedFault resolvedFault = new ResolvedFault.Switchover(members.getFirst(), members.subList(1, 2));
         FaultScripts scripts = theirs.scripts(resolvedFault);
-        assertThat(scripts.inject().text()).endsWith("/cnpg.sh leads pg-1 https://10.42.1.7:8000");
+        assertThat(scripts.inject().text()).endsWith("/cnpg.sh is-primary pg-1 https://10.42.1.7:8000");
         assertThat(scripts.verifyInjected().text())
                 .endsWith("/cnpg.sh moved pg-1 https://10.42.1.7:8000 pg-2 https://10.42.2.7:8000");
         assertThat(scripts.recover().text()).endsWith("/cnpg.sh return uid-1 pg-1 https://10.42.1.7:8000");

@@ -151,7 +151,7 @@ final class NodeScriptShortageTest {
         return crossed(
                 List.of(Shortage.NO_INODE, Shortage.NO_BLOCK),
                 List.of("server hold; truncate -s 1M $etcd/muster-filler; ends", "disk free", "disk has-space"),
-                List.of("server hold; ends; mkdir $away; mv $etcd $away/", "lost_disk back", "lost_disk is-clean"),
+                List.of("server hold; ends; mkdir $away; mv $etcd $away/", "lost_disk restore", "lost_disk is-clean"),
                 List.of(
                         "server hold; ends; mkdir $lost; echo 5 >$lost/id; mv $etcd $lost/",
                         "member rejoin-and-clean",
@@ -202,7 +202,7 @@ final class NodeScriptShortageTest {
                 "server resume && server answers",
                 "server return && server returned",
                 "disk free && disk has-space",
-                "lost_disk back && lost_disk is-clean",
+                "lost_disk restore && lost_disk is-clean",
                 "member rejoin-and-clean && member is-voter"
             })
     void serverStoppedByOthers_staysStopped(String undo) throws IOException, InterruptedException {

@@ -107,7 +107,7 @@ final class PodRightsTest {
                 rights "$started"
                 flock -u 9
                 wait
-                """).with(command(uid, "rejoin").describe()));
+                """).with(command(uid, "rejoin").words()));
         String[] sides = both.split("----\n", -1);
         assertThat(sides[1]).isEqualTo(sides[0]);
         assertThat(sides[0]).contains("CapEff:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2");
@@ -121,7 +121,7 @@ final class PodRightsTest {
                         flock 9
                         "$@" 9>&-
                         """)
-                                .with(command(uid, "rejoin").describe()),
+                                .with(command(uid, "rejoin").words()),
                         Duration.ofSeconds(3)))
                 .isInstanceOf(ClusterException.class);
         await().atMost(AMPLE)

@@ -50,9 +50,9 @@ class PodSiteTest {
     void kill_identifiesThePodByItsUid() {
         FaultScripts kill = site.scripts(new ResolvedFault.Kill(site.members().getFirst()));
         assertThat(kill.inject().text()).endsWith("/pod.sh do uid-0 pg-0 kill");
-        assertThat(kill.verifyInjected().text()).endsWith("/pod.sh do uid-0 pg-0 gone");
+        assertThat(kill.verifyInjected().text()).endsWith("/pod.sh do uid-0 pg-0 is-down");
         assertThat(kill.recover().text()).endsWith("/pod.sh undo uid-0 pg-0 rejoin");
-        assertThat(kill.verifyRecovered().text()).endsWith("/pod.sh undo uid-0 pg-0 well");
+        assertThat(kill.verifyRecovered().text()).endsWith("/pod.sh undo uid-0 pg-0 is-healthy");
         assertThat(broken).containsExactly("kill on n4");
     }
 
@@ -74,7 +74,9 @@ class PodSiteTest {
                 .contains("/pod.sh filter pg-0=uid-0,pg-1=uid-1 inject pg-0 ")
                 .endsWith(" 5432 5432 pg-1=10.42.1.9");
         assertThat(isolate.recover().text()).contains(" delete pg-0 ").endsWith("pod.sh undo uid-0 pg-0 rejoin");
-        assertThat(isolate.verifyRecovered().text()).contains(" open pg-0 ").endsWith("pod.sh undo uid-0 pg-0 well");
+        assertThat(isolate.verifyRecovered().text())
+                .contains(" open pg-0 ")
+                .endsWith("pod.sh undo uid-0 pg-0 is-healthy");
         assertThat(asked).singleElement().asString().contains("nft --check");
     }
 
@@ -104,9 +106,9 @@ class PodSiteTest {
         assertThat(alone.recover().text())
                 .containsSubsequence("filter.sh delete n1", "server.sh serve n1", "pod.sh undo uid-1 pg-1 rejoin");
         assertThat(alone.verifyRecovered().text())
-                .containsSubsequence("server.sh answers n1", "filter.sh open n1", "pod.sh undo uid-1 pg-1 well");
+                .containsSubsequence("server.sh answers n1", "filter.sh open n1", "pod.sh undo uid-1 pg-1 is-healthy");
         assertThat(site.blastRadius(new ResolvedFault.PartNode(site.members().getLast())))
-                .contains("with it goes n1: of 3 etcd voters, quorum 2, 2 stay");
+                .contains("also affects n1: of 3 etcd voters, quorum 2, 2 remain");
     }
 
     @Test
@@ -132,7 +134,7 @@ class PodSiteTest {
     void unsupportedFaults_areRefusedWithReason() {
         Member member = site.members().getLast();
         refused(new ResolvedFault.FillDisk(member), "pg-1: its volume may share a file system");
-        refused(new ResolvedFault.Reboot(member), "pg-1: a pod has no boot of its own");
+        refused(new ResolvedFault.Reboot(member), "pg-1: a pod cannot reboot");
         refused(new ResolvedFault.ClockJump(member, Duration.ofHours(1)), "pg-1: a container has its node's clock");
         refused(new ResolvedFault.FillQuota(member), "pg-1: PostgreSQL has no space quota");
         assertThatThrownBy(() -> site.script(new ResolvedAction.Replace(member)))
@@ -154,7 +156,7 @@ class PodSiteTest {
                         .contains(
                                 "an SSH tunnel to its node",
                                 "1.3 ms",
-                                "a refused connection shows as one that breaks off"));
+                                "the tunnel reports a refused connection as a closed one"));
     }
 
     private void refused(ResolvedFault resolvedFault, String why) {

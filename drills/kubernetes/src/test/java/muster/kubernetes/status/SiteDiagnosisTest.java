@@ -118,8 +118,8 @@ final class SiteDiagnosisTest {
         assertThat(status.summary()).isEqualTo("healthy, tolerates 1 more");
         assertThat(status.datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
         assertThat(status.tolerance())
-                .isEqualTo("3 voters, 3 follow the leader, 2 are needed: 1 more server may fail; with one more "
-                        + "than that the API stops, and running pods continue");
+                .isEqualTo(
+                        "3 voters, 3 follow the leader, 2 are needed: 1 more server may fail; a further failure stops the API, but running pods continue");
         assertThat(status.nodes().getFirst().heartbeatSeconds()).isEqualTo(4);
     }
 
@@ -135,7 +135,7 @@ final class SiteDiagnosisTest {
                 .startsWith("etcd members: they require a client certificate");
         assertThat(status.tolerance())
                 .startsWith("not known: 3 nodes have the role etcd")
-                .contains("who is a member, not who is alive");
+                .contains("shows membership, not liveness");
         assertThat(status.nodes().getFirst().voter())
                 .isEqualTo(new SiteStatus.VoterRow("True", "MemberNotLearner", 240L));
     }
@@ -207,7 +207,7 @@ final class SiteDiagnosisTest {
         assertThat(status.findings())
                 .containsExactly(
                         "etcd has a member n9-bb that belongs to no node",
-                        "a node says that it has the member n3-aa, which etcd does not have",
+                        "a node reports the member n3-aa, which etcd does not have",
                         "2 voters tolerate no more losses than 1 would");
     }
 
@@ -239,7 +239,7 @@ final class SiteDiagnosisTest {
         everyServerIsSurveyed();
         ahead = -34;
         assertThat(judge(etcd(3, 3), listed("n1", "n2", "n3")).findings())
-                .containsExactly("the API server's clock is 34 s behind ours; ages are counted by its clock");
+                .containsExactly("the API server's clock is 34 s behind ours; ages use its clock");
     }
 
     @Test

@@ -74,7 +74,7 @@ final class ClusterReadiness {
                 throw new UserException(
                         ErrorMessage.of(
                                 "server-unreachable",
-                                "%s cannot be entered: %s; its console says: %s",
+                                "%s is unreachable: %s; its console shows: %s",
                                 server.name(),
                                 result.describe(),
                                 console),
@@ -104,7 +104,7 @@ final class ClusterReadiness {
                 throw givenUp("has not formed a cluster after %d minutes".formatted(CLUSTER_LIMIT.toMinutes()), first);
             }
             if (starts(first) > MOST_STARTS) {
-                throw givenUp("ends again and again", first);
+                throw givenUp("keeps restarting", first);
             }
             Thread.sleep(PAUSE);
         }
@@ -129,7 +129,7 @@ final class ClusterReadiness {
                         what,
                         server.name(),
                         text.isEmpty() ? "nothing" : text),
-                "check whether the k3s program is one for this machine, and whether it has memory left");
+                "check that the k3s program fits this machine's architecture, and that memory is free");
     }
 
     /**

@@ -28,14 +28,14 @@ final class DiskSpaceCheck {
      *
      * @throws UserException if there is not enough
      */
-    static void require(Path folder, K3sLabSpec order) {
-        long archives = order.images().stream().mapToLong(DiskSpaceCheck::size).sum();
+    static void require(Path folder, K3sLabSpec spec) {
+        long archives = spec.images().stream().mapToLong(DiskSpaceCheck::size).sum();
         // Each image archive is stored three times: as the archive, as unpacked layers, and as the snapshots for
         // containers.
-        long each = EACH_SERVER_BYTES + size(order.program()) + 3 * archives;
-        require(folder, order.servers() * each, "set MUSTER_STATE_HOME to another folder");
+        long each = EACH_SERVER_BYTES + size(spec.program()) + 3 * archives;
+        require(folder, spec.servers() * each, "set MUSTER_STATE_HOME to another folder");
         if (!Files.isDirectory(K3sFolder.root())) {
-            require(K3sFolder.root(), ROOT_BYTES, "make room there");
+            require(K3sFolder.root(), ROOT_BYTES, "free disk space there");
         }
     }
 

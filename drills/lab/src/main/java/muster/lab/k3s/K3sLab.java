@@ -55,42 +55,42 @@ public final class K3sLab {
      *     required program is missing, or if the cluster does not become ready
      * @throws InterruptedException if this thread is interrupted; nothing remains
      */
-    public static Started up(Path path, K3sLabSpec order, Consumer<String> progress) throws InterruptedException {
-        requireRoot(K3sLabSpec.command(order.servers()));
+    public static Started up(Path path, K3sLabSpec spec, Consumer<String> progress) throws InterruptedException {
+        requireRoot(K3sLabSpec.command(spec.servers()));
         Requirements.checkK3s();
         K3sFolder folder = new K3sFolder(path);
         try (var _ = LabLock.take(folder.lab(), progress)) {
             Optional<K3sLab> running = find(path);
             if (running.isPresent()) {
                 K3sLab lab = running.get();
-                if (lab.facts.servers().size() != order.servers()) {
+                if (lab.facts.servers().size() != spec.servers()) {
                     throw new UserException(
                             ErrorMessage.of(
                                     "lab-has-another-shape",
                                     "a lab with %s is up, not one with %s",
                                     lab.facts.describe(),
-                                    K3sFacts.describe(order.servers())),
-                            Suggestion.of("muster lab down && %s", K3sLabSpec.command(order.servers())));
+                                    K3sFacts.describe(spec.servers())),
+                            Suggestion.of("muster lab down && %s", K3sLabSpec.command(spec.servers())));
                 }
                 return new Started(lab, true);
             }
             clear(folder);
-            DiskSpaceCheck.require(path, order);
-            return new Started(startLab(folder, order, progress), false);
+            DiskSpaceCheck.require(path, spec);
+            return new Started(startLab(folder, spec, progress), false);
         }
     }
 
-    private static K3sLab startLab(K3sFolder folder, K3sLabSpec order, Consumer<String> progress)
+    private static K3sLab startLab(K3sFolder folder, K3sLabSpec spec, Consumer<String> progress)
             throws InterruptedException {
         Subnet subnet = Subnet.pick(folder.path());
-        List<K3sServer> servers = subnet.servers(order.servers());
+        List<K3sServer> servers = subnet.servers(spec.servers());
         NspawnMachines machines = null;
         boolean done = false;
         try {
             folder.make(servers);
             folder.put(folder.link(), subnet.link());
-            progress.accept("laying out %s".formatted(K3sFacts.describe(order.servers())));
-            new NodeProvisioner(folder, order, subnet, servers).provision();
+            progress.accept("laying out %s".formatted(K3sFacts.describe(spec.servers())));
+            new NodeProvisioner(folder, spec, subnet, servers).provision();
             machines = NspawnMachines.start(folder);
             machines.awaitStarted(progress);
             String version = new ClusterReadiness(folder, machines, servers, progress).await();

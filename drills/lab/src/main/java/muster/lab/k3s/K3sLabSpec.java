@@ -76,7 +76,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
         if (!isProgram(absolute)) {
             throw new UserException(
                     ErrorMessage.of("not-executable", "--k3s-program: %s is not an executable file", absolute),
-                    "name the k3s program itself, and: chmod +x FILE");
+                    "use the path of the k3s program, then: chmod +x FILE");
         }
         return absolute;
     }
@@ -92,7 +92,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
         if (!Files.isDirectory(folder)) {
             throw new UserException(
                     ErrorMessage.of("no-such-file", "--k3s-images: there is no folder %s", folder),
-                    "name the folder of K3s's archive of images");
+                    "use the folder with K3s's image archive");
         }
         try (Stream<Path> files = Files.list(folder.toAbsolutePath())) {
             List<Path> found = files.filter(file -> file.toString().matches(".*\\.tar(\\.gz|\\.zst)?"))
@@ -102,7 +102,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
                 throw new UserException(
                         ErrorMessage.of(
                                 "no-images",
-                                "--k3s-images: %s holds no archive of images (.tar, .tar.gz, .tar.zst)",
+                                "--k3s-images: %s contains no image archive (.tar, .tar.gz, .tar.zst)",
                                 folder),
                         "download k3s-airgap-images-amd64.tar.zst from the release of your k3s program");
             }
@@ -110,7 +110,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of("file-unreadable", "--k3s-images: %s cannot be read: %s", folder, e),
-                    "name the folder of K3s's archive of images",
+                    "use the folder with K3s's image archive",
                     e);
         }
     }

@@ -22,14 +22,14 @@ final class NodeProvisioner {
     private static final int DISK_MIB = 2048;
 
     private final K3sFolder folder;
-    private final K3sLabSpec order;
+    private final K3sLabSpec spec;
     private final Subnet subnet;
     private final List<K3sServer> servers;
     private final String token = UUID.randomUUID().toString();
 
-    NodeProvisioner(K3sFolder folder, K3sLabSpec order, Subnet subnet, List<K3sServer> servers) {
+    NodeProvisioner(K3sFolder folder, K3sLabSpec spec, Subnet subnet, List<K3sServer> servers) {
         this.folder = folder;
-        this.order = order;
+        this.spec = spec;
         this.subnet = subnet;
         this.servers = servers;
     }
@@ -67,7 +67,7 @@ final class NodeProvisioner {
     private void layer() throws IOException {
         Path program = folder.layer("usr/local/bin/k3s");
         Files.createDirectories(program.getParent());
-        Files.copy(order.program(), program);
+        Files.copy(spec.program(), program);
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         unit("k3s.service", "k3s.service");
         unit("node-setup.service", "muster-node-setup.service");
@@ -101,7 +101,7 @@ final class NodeProvisioner {
         Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-------"));
         folder.put(
                 folder.upper(name, "etc/rancher/k3s/config.yaml.d/lab.yaml"),
-                K3sSettings.packaged(!order.images().isEmpty()));
+                K3sSettings.packaged(!spec.images().isEmpty()));
         Path key = folder.upper(name, "etc/ssh/ssh_host_ed25519_key");
         Files.createDirectories(key.getParent());
         makeKey(key);
@@ -116,7 +116,7 @@ final class NodeProvisioner {
      */
     private void images(Path place) throws IOException {
         Files.createDirectories(place);
-        for (Path archive : order.images()) {
+        for (Path archive : spec.images()) {
             Path copy = place.resolve(archive.getFileName());
             if (Files.getFileStore(archive).equals(Files.getFileStore(place))
                     && !Files.isSymbolicLink(archive)

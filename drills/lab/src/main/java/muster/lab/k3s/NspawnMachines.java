@@ -90,7 +90,7 @@ final class NspawnMachines {
     void requireAlive() {
         if (!bootstrap.process().isAlive()) {
             String text = Lab.lastLine(folder.log());
-            throw failed(text.isEmpty() ? "its first process ended without a message" : text);
+            throw failed(text.isEmpty() ? "its init process ended without a message" : text);
         }
     }
 

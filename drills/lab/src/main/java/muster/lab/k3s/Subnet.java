@@ -44,7 +44,7 @@ record Subnet(int third, String tag) {
                                 "this machine has addresses in every network from 198.18.%d.0 to 198.18.%d.0",
                                 FIRST,
                                 LAST),
-                        "take another cluster of this machine down: ip -brief address"));
+                        "stop another cluster on this machine: ip -brief address"));
     }
 
     /** Returns the common prefix of its addresses. */

@@ -42,7 +42,7 @@ final class K3sLabSpecTest {
     @Test
     void images_areTakenOnlyFromArchives() throws IOException {
         Path images = Files.createDirectory(folder.resolve("images"));
-        assertThatThrownBy(() -> K3sLabSpec.of(1, program, images)).hasMessageContaining("holds no archive of images");
+        assertThatThrownBy(() -> K3sLabSpec.of(1, program, images)).hasMessageContaining("contains no image archive");
         Files.writeString(images.resolve("README"), "");
         Path zstd = Files.writeString(images.resolve("k3s-airgap-images-amd64.tar.zst"), "");
         Path plain = Files.writeString(images.resolve("postgres.tar"), "");

@@ -141,7 +141,7 @@ public final class AdrCheck {
                         .formatted(figures.get(i).group(1), measured.get(i).group(1));
             }
         }
-        return "this line differs from what the runs give; write your own text below Muster's part";
+        return "this line differs from the results of the runs; write your own text below the generated section";
     }
 
     private void later(AdrFile record, DecisionBasis basis, DecisionOption chosen, List<Problem> problems)

@@ -71,7 +71,7 @@ public record AdrFile(Path path, String text) {
             return Optional.empty();
         }
         if (!isFromRuns()) {
-            return Optional.of("one of the two markers of Muster's part is missing");
+            return Optional.of("a marker of the generated section is missing");
         }
         return isCurrent() || FORMER.matcher(status()).matches()
                 ? Optional.empty()

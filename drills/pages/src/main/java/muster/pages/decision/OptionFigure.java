@@ -43,9 +43,9 @@ record OptionFigure(Kind kind, long least, long most) {
     /** Returns the figures of a whole run. Those that it did not measure are missing. */
     static List<OptionFigure> of(Findings findings) {
         List<OptionFigure> figures = new ArrayList<>();
-        WriteCounts accounts = findings.accounts();
-        if (accounts.readBack()) {
-            figures.add(exactly(Kind.MISSING_WRITES, accounts.lost() + accounts.diverged()));
+        WriteCounts writeCounts = findings.accounts();
+        if (writeCounts.readBack()) {
+            figures.add(exactly(Kind.MISSING_WRITES, writeCounts.lost() + writeCounts.diverged()));
         }
         findings.gaps().stream()
                 .filter(gap -> gap.of().equals("all") && gap.kind().equals("writes") && gap.undecided() == null)

@@ -39,8 +39,8 @@ record HistoryView(
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private static final List<String> NOTES = List.of(
-            "All times are UTC. Each figure comes from the run's report.json; no run was judged again.",
-            "A figure is an interval: the true value lies within it. A bar without an upper end was not over when the run ended.",
+            "All times are UTC. Each figure comes from the run's report.json; no run was evaluated again.",
+            "A figure is an interval: the true value lies within it. A bar without an upper end was ongoing when the run ended.",
             "The %d newest runs are compared with all earlier ones by a one-sided, exact Mann-Whitney U test. Runs whose intervals overlap count as equal."
                     .formatted(Trend.NEWEST),
             "Only complete runs are compared, and only under the conditions of the newest one: the same number of members and the same timers. The servers' version may differ, because an upgrade is a common cause of a regression.",
@@ -109,7 +109,7 @@ record HistoryView(
             return "%s %s got worse.".formatted(verdicts, Quantities.count(regressions, "figure"));
         }
         return tested == 0
-                ? verdicts + " Not enough runs to tell whether anything got worse."
+                ? verdicts + " Not enough runs to detect a regression."
                 : "%s No regression found in %s.".formatted(verdicts, Quantities.count(tested, "drill"));
     }
 

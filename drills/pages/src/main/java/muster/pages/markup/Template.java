@@ -56,7 +56,7 @@ public final class Template {
     private static String source(String name) {
         try (InputStream stream = Template.class.getResourceAsStream("/muster/pages/" + name)) {
             if (stream == null) {
-                throw new IllegalStateException("no template is called " + name);
+                throw new IllegalStateException("unknown template: " + name);
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -33,11 +33,11 @@ final class LanePicture {
     void draw(Svg svg) {
         List<PictureFrame.Row> rows = injectionContext.rows();
         if (rows.isEmpty()) {
-            svg.text(injectionContext.axis().left(), top + 16, "muted", "No member was asked.");
+            svg.text(injectionContext.axis().left(), top + 16, "muted", "No member was polled.");
         }
         double y = top;
         for (PictureFrame.Row row : rows) {
-            svg.describe(
+            svg.textElement(
                     "text",
                     shortened(row.name()),
                     "x",
@@ -58,29 +58,29 @@ final class LanePicture {
                     Svg.number(y + BAR / 2),
                     "class",
                     "rule");
-            for (RolePeriod stretch : row.lane().stretches()) {
-                bar(svg, stretch, row.terms(), y);
+            for (RolePeriod period : row.lane().stretches()) {
+                bar(svg, period, row.terms(), y);
             }
             y += PITCH;
         }
     }
 
-    private void bar(Svg svg, RolePeriod stretch, Terminology terms, double y) {
-        if (stretch.toNanos() < injectionContext.axis().fromNanos()
-                || stretch.fromNanos() > injectionContext.axis().toNanos()) {
+    private void bar(Svg svg, RolePeriod period, Terminology terms, double y) {
+        if (period.toNanos() < injectionContext.axis().fromNanos()
+                || period.fromNanos() > injectionContext.axis().toNanos()) {
             return;
         }
-        double x = injectionContext.axis().x(stretch.fromNanos());
-        double width = Math.max(1, injectionContext.axis().x(stretch.toNanos()) - x);
-        RolePattern part = RolePattern.of(stretch.state());
-        part.draw(svg, injectionContext.id(), new Box(x, y, width, BAR));
-        String plain = part.label(terms);
-        String label = stretch.term() > 0 && part == RolePattern.LEADER
-                ? "%s, %s %d".formatted(plain, terms.term(), stretch.term())
+        double x = injectionContext.axis().x(period.fromNanos());
+        double width = Math.max(1, injectionContext.axis().x(period.toNanos()) - x);
+        RolePattern pattern = RolePattern.of(period.state());
+        pattern.draw(svg, injectionContext.id(), new Box(x, y, width, BAR));
+        String plain = pattern.label(terms);
+        String label = period.term() > 0 && pattern == RolePattern.LEADER
+                ? "%s, %s %d".formatted(plain, terms.term(), period.term())
                 : plain;
         String fitting = label.length() * LETTER + 10 <= width ? label : plain;
         if (fitting.length() * LETTER + 10 <= width) {
-            svg.text(x + 6, y + 15.5, "part " + part.css(), fitting);
+            svg.text(x + 6, y + 15.5, "part " + pattern.css(), fitting);
         }
     }
 

@@ -49,7 +49,8 @@ final class PhaseMarkers {
                                     Svg.number(bottom)),
                     "stem");
             svg.open("g", "class", "flag");
-            svg.describe("title", "%d: %s".formatted(flag.number(), flag.phase().name()));
+            svg.textElement(
+                    "title", "%d: %s".formatted(flag.number(), flag.phase().name()));
             svg.leaf("circle", "cx", Svg.number(place), "cy", Svg.number(top + RADIUS), "r", Svg.number(RADIUS));
             svg.text(place, top + RADIUS + 4, "middle", Integer.toString(flag.number()));
             svg.close();

@@ -75,7 +75,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         long margin = Math.max(gap.widthNanos() / 4, 20_000_000);
         return Optional.of(new Picture(
                 report,
-                "The longest time without an acknowledged write, enlarged",
+                "The write outage in detail",
                 Math.max(run.fromNanos(), gap.fromNanos() - margin),
                 Math.min(run.toNanos(), gap.toNanos() + margin)));
     }
@@ -92,9 +92,9 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         double left = narrow ? 50 : Math.clamp(LanePicture.nameWidth(rows), 64, 110);
         TimeAxis axis = new TimeAxis(fromNanos, toNanos, report.findings().zeroNanos(), left, width - 10);
         PictureFrame injectionContext = new PictureFrame(report, axis, id);
-        PhaseMarkers flags = new PhaseMarkers(injectionContext);
+        PhaseMarkers markers = new PhaseMarkers(injectionContext);
         Legend legend = new Legend(injectionContext);
-        double lanesTop = FAULT_BAR + flags.height() + 6;
+        double lanesTop = FAULT_BAR + markers.height() + 6;
         double lanesBottom = lanesTop + LanePicture.height(rows.size());
         Box latency = new Box(left, lanesBottom + PANEL_TITLE, width - 10 - left, narrow ? 170 : 210);
         Box rate = new Box(left, latency.bottom() + PANEL_TITLE + 8, width - 10 - left, narrow ? 70 : 84);
@@ -111,20 +111,20 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
                 "0 0 %d %s".formatted(width, Svg.number(height)),
                 "aria-labelledby",
                 id + "-title " + id + "-desc");
-        svg.describe("title", title, "id", id + "-title");
-        svg.describe("desc", description(), "id", id + "-desc");
+        svg.textElement("title", title, "id", id + "-title");
+        svg.textElement("desc", description(), "id", id + "-desc");
         svg.open("defs");
         List.of(RolePattern.values()).forEach(part -> part.define(svg, id));
         svg.close();
         fault(svg, axis, rate.bottom());
         time(svg, axis, lanesTop, rate.bottom());
-        flags.draw(svg, FAULT_BAR + 2, rate.bottom());
+        markers.draw(svg, FAULT_BAR + 2, rate.bottom());
         new LanePicture(injectionContext, lanesTop).draw(svg);
         svg.text(
                 left,
                 latency.y() - 8,
                 "panel",
-                narrow ? "latency of each call" : "latency of each call, at the moment it was due");
+                narrow ? "latency of each call" : "latency of each call, at its scheduled time");
         new LatencyPlot(injectionContext, latency).draw(svg);
         ThroughputPlot throughput = new ThroughputPlot(injectionContext, rate);
         svg.text(left, rate.y() - 8, "panel", "acknowledged writes per second");
@@ -197,14 +197,14 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         return "Three panels on one time axis that counts from %s. Roles: %s. Beneath: the latency of %d calls on a logarithmic axis, and acknowledged writes per second. The tables that follow hold the same figures."
                 .formatted(
                         report.findings().fault() == null ? "the start of the run" : "the injection",
-                        lanes.isEmpty() ? "no member was asked" : lanes,
+                        lanes.isEmpty() ? "no member was polled" : lanes,
                         report.evidence().stepCalls().size());
     }
 
     private static String parts(PictureFrame.Row row) {
         List<String> parts = new ArrayList<>();
-        for (RolePeriod stretch : row.lane().stretches()) {
-            String label = RolePattern.of(stretch.state()).label(row.terms());
+        for (RolePeriod period : row.lane().stretches()) {
+            String label = RolePattern.of(period.state()).label(row.terms());
             if (parts.isEmpty() || !parts.getLast().equals(label)) {
                 parts.add(label);
             }

@@ -28,7 +28,7 @@ public enum RolePattern {
         return Arrays.stream(values())
                 .filter(part -> part.state.equals(state))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no part is called " + state));
+                .orElseThrow(() -> new IllegalArgumentException("unknown role: " + state));
     }
 
     /** Returns the role's name for any store. */

@@ -36,14 +36,14 @@ final class Svg {
     }
 
     /** Writes an element that contains text. */
-    Svg describe(String element, String content, String... attributes) {
+    Svg textElement(String element, String content, String... attributes) {
         tag(element, attributes).append(">").append(Xml.escape(content));
         out.append("</").append(element).append(">\n");
         return this;
     }
 
     Svg text(double x, double y, String css, String content) {
-        return describe("text", content, "x", number(x), "y", number(y), "class", css);
+        return textElement("text", content, "x", number(x), "y", number(y), "class", css);
     }
 
     Svg rectangle(double x, double y, double width, double height, String... more) {

@@ -68,8 +68,8 @@ public record TrendPicture(String title, String description, List<Point> points,
                 "img",
                 "aria-labelledby",
                 "%s-title %s-desc".formatted(id, id));
-        svg.describe("title", title, "id", id + "-title");
-        svg.describe("desc", description, "id", id + "-desc");
+        svg.textElement("title", title, "id", id + "-title");
+        svg.textElement("desc", description, "id", id + "-desc");
         long highest = points.stream().mapToLong(Point::most).max().orElse(0);
         long step = step(highest);
         long top = Math.max(step, Math.ceilDiv(highest, step) * step);

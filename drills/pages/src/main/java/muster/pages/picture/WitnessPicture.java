@@ -73,8 +73,9 @@ public record WitnessPicture(Report report, List<Operation> calls) {
                 "0 0 %d %s".formatted(width, Svg.number(bottom + 30)),
                 "aria-labelledby",
                 id + "-title " + id + "-desc");
-        svg.describe("title", "The calls that prove the violation", "id", id + "-title");
-        svg.describe("desc", calls.stream().map(this::describe).collect(Collectors.joining("; ")), "id", id + "-desc");
+        svg.textElement("title", "The calls that prove the violation", "id", id + "-title");
+        svg.textElement(
+                "desc", calls.stream().map(this::describe).collect(Collectors.joining("; ")), "id", id + "-desc");
         for (TimeAxis.Tick tick : axis.ticks()) {
             String x = Svg.number(axis.x(tick.atNanos()));
             svg.leaf("line", "x1", x, "x2", x, "y1", "0", "y2", Svg.number(bottom), "class", "rule");

@@ -25,7 +25,7 @@ public record PageCommand(int line, String section, Where where, boolean changes
 
     private static final Map<Where, String> PLACES = Map.of(
             Where.EACH, "on each server",
-            Where.MEMBER, "on the server in question",
+            Where.MEMBER, "on the affected server",
             Where.PRIMARY, "on the primary",
             Where.STANDBY, "on the standby");
 

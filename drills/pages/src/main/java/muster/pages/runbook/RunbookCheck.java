@@ -112,12 +112,12 @@ public final class RunbookCheck {
                 boolean begins = text.startsWith("<!-- notes: ");
                 boolean ends = text.equals("<!-- end of notes -->");
                 if ((begins && open > 0) || (ends && open == 0)) {
-                    add(line, "open-notes", "this marker of notes has no partner");
+                    add(line, "open-notes", "this notes marker has no matching marker");
                 }
                 open = begins ? line : ends ? 0 : open;
             }
             if (open > 0) {
-                add(open, "open-notes", "this marker of notes has no partner");
+                add(open, "open-notes", "this notes marker has no matching marker");
             }
         }
 

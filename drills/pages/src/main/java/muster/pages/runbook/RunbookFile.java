@@ -79,7 +79,7 @@ public final class RunbookFile {
     private static String status(Drill drill, SiteKind kind, RunbookRecording recording) {
         String site = "For %s.".formatted(kind.title(drill));
         if (!recording.exists()) {
-            return "%s **Not run:** no command on this page has been executed on such a site. Try the reading ones before you need them."
+            return "%s **Not run:** no command on this page has been executed on such a site. Try the read-only commands before you need them."
                     .formatted(site);
         }
         String other = kind == recording.kind()

@@ -6,7 +6,7 @@ import muster.engine.drill.Drill;
 final class ShellSetup {
 
     private static final String K3S_ETCD = """
-            Work as root on a K3s server. Replace the words in capitals now, not at night.
+            Work as root on a K3s server. Replace the placeholders in capitals before an incident.
 
             ```sh
             export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://SERVER1:2379,https://SERVER2:2379,https://SERVER3:2379
@@ -24,7 +24,7 @@ final class ShellSetup {
             ```""";
 
     private static final String K3S_POSTGRES = """
-            Use `kubectl` from your machine, or as root on a K3s server. Replace the words in capitals: `POD` is the pod of the server that a command
+            Use `kubectl` from your machine, or as root on a K3s server. Replace the placeholders in capitals: `POD` is the pod of the server that a command
             names. With an operator such as CloudNativePG or Patroni, let it stop, promote and rejoin servers.
 
             ```sh
@@ -32,7 +32,7 @@ final class ShellSetup {
             ```""";
 
     private static final String HOSTS_ETCD = """
-            Work as root on one of the hosts. Replace the words in capitals now, not at night. The last line is only for TLS; then the addresses
+            Work as root on one of the hosts. Replace the placeholders in capitals before an incident. The last line is only for TLS; then the addresses
             begin with `https`, and curl needs `--cacert`, `--cert` and `--key` too.
 
             ```sh

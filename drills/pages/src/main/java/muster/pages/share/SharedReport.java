@@ -83,9 +83,9 @@ public final class SharedReport {
     private String render(String name, UnaryOperator<String> replace) throws IOException {
         UnaryOperator<String> change = text -> run.isPublic(text) ? text : replace.apply(text);
         RunFolder folder = RunCopy.write(run.folder(), Files.createDirectory(scratch.resolve(name)), change);
-        SharedRun shown = run.with(change);
+        SharedRun shared = run.with(change);
         Evidence evidence = folder.evidence();
         return ForeignText.visible(
-                SharedPage.of(Reporter.report(shown.drill(), evidence, shown.recovered()), shown.text()));
+                SharedPage.of(Reporter.report(shared.drill(), evidence, shared.recovered()), shared.text()));
     }
 }

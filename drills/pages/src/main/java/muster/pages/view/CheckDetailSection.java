@@ -22,12 +22,12 @@ final class CheckDetailSection {
                 .<PageBlock>map(judged ->
                         new PageBlock.TableBlock(table(judged.check(), Objects.requireNonNull(judged.counts()))))
                 .toList();
-        return tables.isEmpty() ? List.of() : List.of(new Section("counts", "What the checks counted", tables));
+        return tables.isEmpty() ? List.of() : List.of(new Section("counts", "Details of the checks", tables));
     }
 
     private static PageTable table(String check, CheckFigures counts) {
         Column[] columns = Stream.concat(
-                        counts.columns().stream().limit(1).map(Column::describe),
+                        counts.columns().stream().limit(1).map(Column::text),
                         counts.columns().stream().skip(1).map(Column::figures))
                 .toArray(Column[]::new);
         PageTable.Builder table = new PageTable.Builder(check, columns);

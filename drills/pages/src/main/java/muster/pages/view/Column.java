@@ -8,7 +8,7 @@ package muster.pages.view;
  */
 public record Column(String title, boolean figure) {
 
-    static Column describe(String title) {
+    static Column text(String title) {
         return new Column(title, false);
     }
 

@@ -39,8 +39,7 @@ public record ComparisonView(
             "For the throughput, each client sends its next insert when the last one is acknowledged: a transaction of two keys or rows. Muster shares the processors with the"
                     + " servers, so each store can do more. etcd waits for a majority; the lab's PostgreSQL does not wait for its standby.",
             "The time without an acknowledged write is what clients experienced, measured from outside on one clock.",
-            "PostgreSQL promotes no standby by itself: the time until the order is the operator's, or the time that a"
-                    + " tool takes to detect the failure. The drill waits instead; that time is not a property of the store.",
+            "PostgreSQL promotes no standby by itself: the time until the promotion request depends on the operator, or on the tool that detects the failure. The drill waits instead; that time is not a property of the store.",
             "Two leaders at once are no loss by themselves: in Raft the old one can no longer commit. In PostgreSQL both accept writes.",
             "Diverged writes were acknowledged by the server that lost a split brain, and existed only there.",
             "Recovery is the moment at which the drill had reverted the failure. How long it kept the failure open does not count.",
@@ -94,8 +93,8 @@ public record ComparisonView(
     private static PageTable overview(StoreComparison comparison, String runs) {
         HealthyState left = comparison.healthy().getFirst();
         HealthyState right = comparison.healthy().getLast();
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe(""), Column.describe(left.name()), Column.describe(right.name()));
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.text(""), Column.text(left.name()), Column.text(right.name()));
         table.row(table.cell(0, "No failure: latency of a write", "", ""), latency(left, runs), latency(right, runs));
         table.row(table.cell(0, "No failure: throughput", "", ""), throughput(left, runs), throughput(right, runs));
         for (StoreComparison.Round round : comparison.rounds()) {
@@ -182,14 +181,14 @@ public record ComparisonView(
     /** Returns the table with the figures of both stores. */
     public static PageTable table(ScenarioCost left, ScenarioCost right) {
         PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe(""), Column.figures(left.servers()), Column.figures(right.servers()));
+                "", Column.text(""), Column.figures(left.servers()), Column.figures(right.servers()));
         List<String[]> rows = new ArrayList<>();
         rows.add(row(
                 "runs",
                 String.valueOf(left.runs().size()),
                 String.valueOf(right.runs().size())));
         rows.add(row("timers", timers(left), timers(right)));
-        rows.add(row("without a write", outage(left), outage(right)));
+        rows.add(row("write outage", outage(left), outage(right)));
         rows.add(row("promotion to first write", spread(left.afterOrder()), spread(right.afterOrder())));
         rows.add(row("recovery to redundancy", spread(left.redundancy()), spread(right.redundancy())));
         rows.add(row("two leaders at once", twoLeaders(left), twoLeaders(right)));

@@ -55,7 +55,7 @@ public record ExamView(
 
     private static PageTable tasks(List<Grade> grades) {
         PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe("Task"), Column.describe("Result"), Column.describe("What the evidence shows"));
+                "", Column.text("Task"), Column.text("Result"), Column.text("What the evidence shows"));
         for (Grade grade : grades) {
             table.row(
                     table.cell(0, grade.task().asks(), "", ""),
@@ -74,7 +74,7 @@ public record ExamView(
             return List.of();
         }
         PageTable.Builder table =
-                new PageTable.Builder("", Column.figures("Minute"), Column.describe("On"), Column.describe("Command"));
+                new PageTable.Builder("", Column.figures("Minute"), Column.text("On"), Column.text("Command"));
         for (TypedCommand command : commands) {
             table.row(clock(Duration.between(began, command.at())), command.member(), command.text());
         }

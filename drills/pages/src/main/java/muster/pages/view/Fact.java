@@ -1,4 +1,4 @@
 package muster.pages.view;
 
 /** A short label and its text. */
-public record Fact(String word, String text) {}
+public record Fact(String label, String text) {}

@@ -36,9 +36,7 @@ final class FailoverSection {
             blocks.add(new PageBlock.Paragraph("No fault was injected, so there are no phases."));
             return new Section("phases", "Phases", blocks);
         }
-        blocks.add(new PageBlock.Paragraph(
-                "Counted from the injection. Each is an interval: it happened not before the first figure and"
-                        + " not after the second."));
+        blocks.add(new PageBlock.Paragraph("Times count from the injection. Each event happened within its interval."));
         blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.OUTAGE));
         blocks.add(new PageBlock.TableBlock(phases(findings)));
         return new Section("phases", "Phases", blocks);
@@ -46,8 +44,8 @@ final class FailoverSection {
 
     /** Returns the table of phases with the interval in which each occurred. */
     static PageTable phases(Findings findings) {
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe("Phase"), Column.figures("When"), Column.describe("How it was seen"));
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.text("Phase"), Column.figures("When"), Column.text("Evidence"));
         int number = 1;
         for (Phase phase : findings.phases()) {
             String when = phase.at() == null ? "–" : IntervalText.span(phase.at());
@@ -59,12 +57,12 @@ final class FailoverSection {
     private Section rounds() {
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.describe("The primary ran with"),
-                Column.describe("Promoted"),
+                Column.text("Primary's settings"),
+                Column.text("Promoted"),
                 Column.figures("Acknowledged"),
                 Column.figures("Missing"),
-                Column.figures("A write took"),
-                Column.figures("From the order"));
+                Column.figures("Write latency"),
+                Column.figures("Failover time"));
         for (Findings.Round round : findings.rounds()) {
             table.row(
                     round.settings(),
@@ -79,30 +77,26 @@ final class FailoverSection {
                 "What each failover lost",
                 List.of(
                         new PageBlock.Paragraph(
-                                "Missing are acknowledged writes that are not in the store; what a write took is the"
-                                        + " median before the fault; the last column ends with the first write that was"
-                                        + " acknowledged after the order to promote."),
+                                "Missing writes were acknowledged but are not in the store. Write latency is the median before the fault. The last column is the time from the promotion request to the first acknowledged write."),
                         new PageBlock.TableBlock(table.build())));
     }
 
     private Section prediction() {
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe("Predicted"), Column.describe("Measured"), Column.describe("They fit"));
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.text("Predicted"), Column.text("Measured"), Column.text("Result"));
         table.row(
                 findings.prediction().predicted(),
                 findings.prediction().measured(),
                 findings.prediction().fits());
         return new Section(
-                "prediction",
-                "The prediction beside the measurement",
-                List.of(new PageBlock.TableBlock(table.build())));
+                "prediction", "Prediction and measurement", List.of(new PageBlock.TableBlock(table.build())));
     }
 
     private Section elections() {
         List<PageBlock> blocks = new ArrayList<>();
         Findings.ElectionFindings elections = findings.elections();
         if (elections.leaders().isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("No member was seen to lead."));
+            blocks.add(new PageBlock.Paragraph("No leader was observed."));
             return new Section("elections", terms.leaderChangesTitle(), blocks);
         }
         blocks.add(new PageBlock.Paragraph("%s after the run began; %s %d at the beginning, %d at the end."
@@ -116,7 +110,7 @@ final class FailoverSection {
                         elections.lastTerm())));
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.describe(capital(terms.leader())),
+                Column.text(capital(terms.leader())),
                 Column.figures(capital(terms.term())),
                 Column.figures("First seen"),
                 Column.figures("Last seen"));

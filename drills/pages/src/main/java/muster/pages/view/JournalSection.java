@@ -13,13 +13,10 @@ final class JournalSection {
     static PageTable of(Report report) {
         long zero = report.findings().zeroNanos();
         PageTable.Builder table = new PageTable.Builder(
-                "Every event of the journal",
-                Column.figures("When"),
-                Column.describe("Event"),
-                Column.describe("Text"));
+                "All events of the journal", Column.figures("When"), Column.text("Event"), Column.text("Text"));
         for (JournalEntry entry : report.evidence().journal()) {
             Fact fact = describe(entry.event());
-            table.row(Quantities.moment(entry.atNanos() - zero), fact.word(), fact.text());
+            table.row(Quantities.moment(entry.atNanos() - zero), fact.label(), fact.text());
         }
         return table.build();
     }
@@ -35,46 +32,47 @@ final class JournalSection {
                         step.doubt() == null ? step.text() : "%s: %s".formatted(step.doubt(), step.text()));
             case Event.FaultIntended fault ->
                 new Fact(
-                        "fault %d intended".formatted(fault.injection()),
+                        "fault %d recorded".formatted(fault.injection()),
                         "%s %s on %s; its recovery is in the ledger"
                                 .formatted(fault.fault(), fault.member(), fault.node()));
             case Event.LockTaken lock -> new Fact("site locked", lock.evidence());
-            case Event.LockReleased lock -> new Fact("site free", lock.evidence());
+            case Event.LockReleased lock -> new Fact("site unlocked", lock.evidence());
             case Event.FaultArmed fault ->
                 new Fact("fault %d armed".formatted(fault.injection()), "its node " + fault.evidence());
             case Event.FaultInjected fault ->
                 new Fact(
                         "fault %d injected".formatted(fault.injection()),
                         "its command took " + Quantities.length(fault.command().widthNanos()));
-            case Event.FaultVerified fault -> new Fact("fault %d bit".formatted(fault.injection()), fault.evidence());
+            case Event.FaultVerified fault ->
+                new Fact("fault %d effective".formatted(fault.injection()), fault.evidence());
             case Event.FaultIneffective fault ->
-                new Fact("fault %d missed".formatted(fault.injection()), fault.evidence());
+                new Fact("fault %d not effective".formatted(fault.injection()), fault.evidence());
             case Event.FaultEndedEarly fault ->
-                new Fact("FAULT %d DID NOT HOLD".formatted(fault.injection()), fault.evidence());
+                new Fact("FAULT %d ENDED EARLY".formatted(fault.injection()), fault.evidence());
             case Event.RecoveryStarted fault -> new Fact("fault %d is being reverted".formatted(fault.injection()), "");
             case Event.FaultRecovered fault ->
                 new Fact(
                         "fault %d reverted".formatted(fault.injection()),
                         "its command took " + Quantities.length(fault.command().widthNanos()));
             case Event.RecoveryVerified node ->
-                new Fact("node clean, fault %d".formatted(node.injection()), node.evidence());
+                new Fact("recovery of fault %d verified".formatted(node.injection()), node.evidence());
             case Event.FaultDisarmed fault ->
                 new Fact("fault %d disarmed".formatted(fault.injection()), fault.evidence());
             case Event.FaultClosed fault ->
-                new Fact("fault %d closed".formatted(fault.injection()), "its line in the ledger is closed");
+                new Fact("fault %d closed".formatted(fault.injection()), "its ledger entry is closed");
             case Event.RecoveryFailed node ->
                 new Fact(
-                        "NODE NOT CLEAN, fault %d".formatted(node.injection()),
+                        "FAULT %d NOT RECOVERED".formatted(node.injection()),
                         "%s. To revert it by hand: %s".formatted(node.evidence(), node.remedy()));
             case Event.ActionStarted action ->
-                new Fact("%s of %s ordered".formatted(action.action(), action.member()), action.command());
+                new Fact("%s of %s requested".formatted(action.action(), action.member()), action.command());
             case Event.ActionCompleted action ->
                 new Fact("action of step %s done".formatted(action.step()), action.evidence());
             case Event.ActionFailed action ->
                 new Fact("action of step %s failed".formatted(action.step()), action.why());
             case Event.ActionIncomplete action ->
                 new Fact(
-                        "ACT HALF DONE, step %s".formatted(action.step()),
+                        "ACTION INCOMPLETE, step %s".formatted(action.step()),
                         "%s. To continue: %s".formatted(action.what(), action.remedy()));
             case Event.RedundancyReached reached -> new Fact("full redundancy", reached.text());
             case Event.RedundancyMissed missed -> new Fact("no full redundancy", missed.text());
@@ -86,9 +84,7 @@ final class JournalSection {
                                         Quantities.length(pauseMonitor.p99Nanos()),
                                         Quantities.grouped(pauseMonitor.samples())));
             case Event.OwnCost cost ->
-                new Fact(
-                        "processor time of Muster",
-                        Quantities.length(cost.processor().toNanos()));
+                new Fact("Muster's CPU time", Quantities.length(cost.processor().toNanos()));
             case Event.LoadShed shed -> new Fact("calls not sent", Quantities.grouped(shed.calls()));
             case Event.ReadBack back ->
                 new Fact(

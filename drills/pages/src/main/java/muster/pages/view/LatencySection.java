@@ -31,10 +31,10 @@ final class LatencySection {
             return List.of(new PageBlock.Paragraph("No calls were sent, so nothing was measured."));
         }
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Paragraph(
-                "From the last acknowledgement before to the first one after, widened by Muster's own pauses at both ends."
-                        + " Reads and writes apart; a client or endpoint may wait longer than all of them together."));
-        blocks.add(new PageBlock.TableBlock(gaps("Over all", "all")));
+        blocks.add(
+                new PageBlock.Paragraph(
+                        "The time between two acknowledgements, widened by Muster's own pauses at both ends. Reads and writes are measured separately. One client or endpoint may wait longer than the cluster as a whole."));
+        blocks.add(new PageBlock.TableBlock(gaps("Whole cluster", "all")));
         PageTable endpoints = gaps("For each endpoint", "endpoint");
         if (!endpoints.rows().isEmpty()) {
             blocks.add(new PageBlock.TableBlock(endpoints));
@@ -49,12 +49,12 @@ final class LatencySection {
     private PageTable gaps(String caption, String of) {
         PageTable.Builder table = new PageTable.Builder(
                 caption,
-                Column.describe("Of"),
-                Column.describe("Kind"),
+                Column.text("Of"),
+                Column.text("Kind"),
                 Column.figures("At least"),
                 Column.figures("At most"),
                 Column.figures("Began"),
-                Column.figures("Attempts within"));
+                Column.figures("Calls attempted"));
         for (Gap gap : findings.gaps()) {
             if (!gap.of().startsWith(of)) {
                 continue;
@@ -81,7 +81,7 @@ final class LatencySection {
         LongestCall longest = findings.longestCall();
         blocks.add(new PageBlock.Paragraph(
                 longest == null
-                        ? "No call ended, so there is no longest one."
+                        ? "No call completed."
                         : "The longest single call took %s: a %s at %s, number %d, %s."
                                 .formatted(
                                         Quantities.length(longest.latencyNanos()),
@@ -97,7 +97,7 @@ final class LatencySection {
         }
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.describe("Kind"),
+                Column.text("Kind"),
                 Column.figures("Sent"),
                 Column.figures("Acknowledged"),
                 Column.figures("Refused"),

@@ -19,9 +19,9 @@ import muster.pages.runbook.SiteKind;
 final class MethodSection {
 
     private static final Map<String, String> FILES = new TreeMap<>(Map.of(
-            "command.txt", "what was typed",
-            "drill.yaml", "the drill as it was read",
-            "history.jsonl", "every call of the workload, with both ends of its interval",
+            "command.txt", "the command line",
+            "drill.yaml", "the drill file",
+            "history.jsonl", "every call of the workload, with its start and end",
             "journal.jsonl", "every event of the run, in order",
             "plan.json", "the plan: targets, arithmetic, prediction, every command",
             "views.jsonl", "every status sample of each member"));
@@ -67,29 +67,29 @@ final class MethodSection {
     private List<PageBlock> instrument() {
         Findings findings = report.findings();
         Precision instrument = findings.instrument();
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe("Figure"), Column.figures("Value"), Column.describe("Meaning"));
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.text("Figure"), Column.figures("Value"), Column.text("Meaning"));
         table.row(
                 "resolution",
                 instrument.writeSpacingNanos() > 0 ? Quantities.length(instrument.writeSpacingNanos()) : "not measured",
-                "time between two writes that were due, on average: a shorter gap cannot be seen");
+                "average interval between scheduled writes; a shorter outage is not detectable");
         table.row(
                 "Muster's longest pause",
                 measured(instrument.worstStallNanos()),
-                "the longest time by which Muster's process ran late; an interval is widened by those at its ends");
+                "longest scheduling delay of Muster's process; pauses widen the intervals that they touch");
         table.row(
-                "our stall, p99",
+                "Muster's pauses, p99",
                 measured(instrument.p99StallNanos()),
                 "of %s measurements".formatted(Quantities.grouped(instrument.samples())));
         table.row(
                 "calls not sent",
                 Quantities.grouped(instrument.shed()),
-                "were due, and too many others were in flight");
-        for (PollInterval spacing : instrument.viewSpacingNanos()) {
+                "skipped because too many calls were in flight");
+        for (PollInterval pollInterval : instrument.viewSpacingNanos()) {
             table.row(
-                    "%s was asked every".formatted(spacing.member()),
-                    measured(spacing.medianNanos()),
-                    "median during the fault, of %s times".formatted(Quantities.grouped(spacing.count())));
+                    "%s was polled every".formatted(pollInterval.member()),
+                    measured(pollInterval.medianNanos()),
+                    "median of %s polls during the fault".formatted(Quantities.grouped(pollInterval.count())));
         }
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(new PageBlock.TableBlock(table.build()));
@@ -107,8 +107,8 @@ final class MethodSection {
         }
         blocks.add(new PageBlock.Paragraph("Planned: %s. Predicted: %s."
                 .formatted(facts.arithmetic(), facts.prediction().describe())));
-        PageTable.Builder members = new PageTable.Builder(
-                "", Column.describe("Member"), Column.describe("Node"), Column.describe("Clients reach it at"));
+        PageTable.Builder members =
+                new PageTable.Builder("", Column.text("Member"), Column.text("Node"), Column.text("Client address"));
         facts.members()
                 .forEach(member -> members.row(
                         member.name(), member.node(), member.client().toString()));
@@ -129,7 +129,7 @@ final class MethodSection {
         RunFacts facts = report.findings().facts();
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(new PageBlock.Paragraph(
-                "Other files are in the folder of run %s. Each line of the .jsonl files carries a checksum; \"muster report\" writes this page again from them alone."
+                "Other files are in the folder of run %s. Each line of the .jsonl files carries a checksum; \"muster report\" regenerates this page from them."
                         .formatted(facts.run())));
         List<PageBlock.Link> links = new ArrayList<>(FILES.entrySet().stream()
                 .filter(entry -> attachments.files().contains(entry.getKey()))

@@ -31,8 +31,8 @@ final class PictureTables {
         Findings findings = report.findings();
         PageTable.Builder table = new PageTable.Builder(
                 "Each member's role over time",
-                Column.describe("Member"),
-                Column.describe("Part"),
+                Column.text("Member"),
+                Column.text("Role"),
                 Column.figures("Term"),
                 Column.figures("From"),
                 Column.figures("To"));
@@ -47,13 +47,13 @@ final class PictureTables {
     }
 
     private static void stretches(PageTable.Builder table, String name, Lane lane, long zeroNanos) {
-        for (RolePeriod stretch : lane.stretches()) {
+        for (RolePeriod period : lane.stretches()) {
             table.row(
                     name,
-                    RolePattern.of(stretch.state()).label(),
-                    stretch.term() > 0 ? Long.toString(stretch.term()) : "–",
-                    Quantities.moment(stretch.fromNanos() - zeroNanos),
-                    Quantities.moment(stretch.toNanos() - zeroNanos));
+                    RolePattern.of(period.state()).label(),
+                    period.term() > 0 ? Long.toString(period.term()) : "–",
+                    Quantities.moment(period.fromNanos() - zeroNanos),
+                    Quantities.moment(period.toNanos() - zeroNanos));
         }
     }
 
@@ -68,7 +68,7 @@ final class PictureTables {
             count(tallies.computeIfAbsent(at, key -> new Tally()), calls, index, findings.endNanos());
         }
         PageTable.Builder table = new PageTable.Builder(
-                "Calls by the time at which they were due",
+                "Calls by their scheduled time",
                 Column.figures("From"),
                 Column.figures("Writes acknowledged"),
                 Column.figures("Reads acknowledged"),

@@ -105,20 +105,20 @@ public record ReportView(
         }
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.describe("Expectation"),
-                Column.describe("Verdict"),
-                Column.describe("Measured"),
-                Column.describe("Allowed"));
-        for (CheckResult judged : verdicts) {
+                Column.text("Expectation"),
+                Column.text("Verdict"),
+                Column.text("Measured"),
+                Column.text("Allowed"));
+        for (CheckResult checked : verdicts) {
             table.row(
-                    table.cell(0, judged.check(), "", ""),
+                    table.cell(0, checked.check(), "", ""),
                     table.cell(
                             1,
-                            "%s %s".formatted(RunOutcome.mark(judged.verdict()), judged.verdict()),
+                            "%s %s".formatted(RunOutcome.mark(checked.verdict()), checked.verdict()),
                             "",
-                            "verdict " + judged.verdict()),
-                    table.cell(2, judged.measured(), judged.why(), ""),
-                    table.cell(3, judged.allows(), "", ""));
+                            "verdict " + checked.verdict()),
+                    table.cell(2, checked.measured(), checked.why(), ""),
+                    table.cell(3, checked.allows(), "", ""));
         }
         return List.of(table.build());
     }

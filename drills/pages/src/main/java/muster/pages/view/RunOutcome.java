@@ -16,14 +16,14 @@ public record RunOutcome(String description, String css, String mark) {
         return switch (findings.exit()) {
             case 0 ->
                 findings.verdicts().isEmpty()
-                        ? new RunOutcome("nothing was judged", "undecided", mark("undecided"))
+                        ? new RunOutcome("no checks", "undecided", mark("undecided"))
                         : new RunOutcome("all holds", "holds", mark("holds"));
-            case 1 -> new RunOutcome("something is broken", "broken", mark("broken"));
-            case 2 -> new RunOutcome("something is undecided", "undecided", mark("undecided"));
+            case 1 -> new RunOutcome("a check is broken", "broken", mark("broken"));
+            case 2 -> new RunOutcome("a check is undecided", "undecided", mark("undecided"));
             case 3 -> new RunOutcome("the run could not continue", "undecided", mark("undecided"));
             case 4 -> new RunOutcome("a fault is still open", "broken", mark("broken"));
-            case 129, 130, 143 -> new RunOutcome("interrupted, and recovered", "undecided", mark("undecided"));
-            default -> new RunOutcome("ended by a defect", "broken", mark("broken"));
+            case 129, 130, 143 -> new RunOutcome("interrupted and recovered", "undecided", mark("undecided"));
+            default -> new RunOutcome("ended by an internal error", "broken", mark("broken"));
         };
     }
 
@@ -33,7 +33,7 @@ public record RunOutcome(String description, String css, String mark) {
             case "holds" -> "✓";
             case "broken" -> "✕";
             case "undecided" -> "?";
-            default -> throw new IllegalArgumentException("no verdict is called " + verdict);
+            default -> throw new IllegalArgumentException("unknown verdict: " + verdict);
         };
     }
 }

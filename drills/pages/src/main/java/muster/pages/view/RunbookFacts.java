@@ -38,15 +38,15 @@ public final class RunbookFacts {
     /** Returns the effects on the run's clients, each with its figure. */
     public List<Fact> figures() {
         return Stream.of(
-                        new Fact("Without writes", gap("writes")),
-                        new Fact("Without reads", gap("reads")),
+                        new Fact("Write outage", gap("writes")),
+                        new Fact("Read outage", gap("reads")),
                         new Fact("Longest call", longest()),
                         new Fact(
                                 "Writes with an unknown outcome",
                                 Quantities.grouped(findings.accounts().unknown())),
                         new Fact("Acknowledged writes lost", lost()),
                         new Fact("Predicted", findings.prediction().predicted()),
-                        new Fact("The measurement was", findings.prediction().fits()))
+                        new Fact("Result", findings.prediction().fits()))
                 .toList();
     }
 
@@ -108,7 +108,7 @@ public final class RunbookFacts {
     public List<PageBlock.Code> recoveryCommands() {
         return report.evidence().events(Event.FaultIntended.class).stream()
                 .map(intended -> new PageBlock.Code(
-                        "%s of %s, undone on %s".formatted(intended.fault(), intended.member(), intended.node()),
+                        "%s of %s, reverted on %s".formatted(intended.fault(), intended.member(), intended.node()),
                         "sh",
                         intended.recover()))
                 .distinct()
@@ -132,36 +132,36 @@ public final class RunbookFacts {
 
     /** Describes the outcome of all writes in one sentence. */
     public String writes() {
-        WriteCounts accounts = findings.accounts();
-        String sent = "%s: %s acknowledged%s, %s refused, %s left unknown"
+        WriteCounts writeCounts = findings.accounts();
+        String sent = "%s: %s acknowledged%s, %s refused, %s unknown"
                 .formatted(
-                        Quantities.count(accounts.attempted(), "write"),
-                        Quantities.grouped(accounts.acknowledged() + accounts.acknowledgedLate()),
-                        accounts.acknowledgedLocally() == 0
+                        Quantities.count(writeCounts.attempted(), "write"),
+                        Quantities.grouped(writeCounts.acknowledged() + writeCounts.acknowledgedLate()),
+                        writeCounts.acknowledgedLocally() == 0
                                 ? ""
                                 : ", %s acknowledged locally"
-                                        .formatted(Quantities.grouped(accounts.acknowledgedLocally())),
-                        Quantities.grouped(accounts.refused()),
-                        Quantities.grouped(accounts.unknown()));
-        return accounts.readBack()
-                ? "%s. After recovery %s were found, %s lost%s, %s resurrected, %s duplicated; %s of the unknown ones had been applied."
+                                        .formatted(Quantities.grouped(writeCounts.acknowledgedLocally())),
+                        Quantities.grouped(writeCounts.refused()),
+                        Quantities.grouped(writeCounts.unknown()));
+        return writeCounts.readBack()
+                ? "%s. After recovery %s were found, %s lost%s, %s resurrected, %s duplicated; %s with an unknown outcome had been applied."
                         .formatted(
                                 sent,
-                                Quantities.grouped(accounts.found()),
-                                Quantities.grouped(accounts.lost()),
-                                accounts.diverged() == 0
+                                Quantities.grouped(writeCounts.found()),
+                                Quantities.grouped(writeCounts.lost()),
+                                writeCounts.diverged() == 0
                                         ? ""
-                                        : ", %s on the losing side alone"
-                                                .formatted(Quantities.grouped(accounts.diverged())),
-                                Quantities.grouped(accounts.resurrected()),
-                                Quantities.grouped(accounts.duplicated()),
-                                Quantities.grouped(accounts.unknownApplied()))
+                                        : ", %s only on the losing side"
+                                                .formatted(Quantities.grouped(writeCounts.diverged())),
+                                Quantities.grouped(writeCounts.resurrected()),
+                                Quantities.grouped(writeCounts.duplicated()),
+                                Quantities.grouped(writeCounts.unknownApplied()))
                 : sent + ". They were not read back after recovery.";
     }
 
     private String lost() {
-        WriteCounts accounts = findings.accounts();
-        return accounts.readBack() ? Quantities.grouped(accounts.lost()) : "not known: they were not read back";
+        WriteCounts writeCounts = findings.accounts();
+        return writeCounts.readBack() ? Quantities.grouped(writeCounts.lost()) : "not known: they were not read back";
     }
 
     private String longest() {
@@ -178,13 +178,13 @@ public final class RunbookFacts {
         if (fault.recovered() == null) {
             return "%s of %s was NOT recovered by the run.".formatted(fault.fault(), fault.member());
         }
-        return "The drill undid %s of %s %s after the injection; its node was %s."
+        return "The drill reverted %s of %s %s after the injection; its node was %s."
                 .formatted(
                         fault.fault(),
                         fault.member(),
                         Quantities.length(
                                 Objects.requireNonNull(fault.recovered()).fromNanos() - findings.zeroNanos()),
-                        fault.recoveryVerified() ? "proved clean" : "NOT proved clean");
+                        fault.recoveryVerified() ? "verified as recovered" : "NOT verified as recovered");
     }
 
     private static String describe(Gap gap) {

@@ -30,32 +30,30 @@ final class SharedNodeSection {
     }
 
     private List<PageBlock> timeline() {
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.figures("When"), Column.describe("Of"), Column.describe("What happened"));
-        for (TimelineEntry moment : findings.timeline()) {
-            table.row(IntervalText.span(moment.at()), moment.of(), moment.text());
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.figures("When"), Column.text("Of"), Column.text("What happened"));
+        for (TimelineEntry timelineEntry : findings.timeline()) {
+            table.row(IntervalText.span(timelineEntry.at()), timelineEntry.of(), timelineEntry.text());
         }
         return List.of(
                 new PageBlock.Paragraph(
-                        "Counted from the injection, by one clock. Where there are two figures, it happened not before the"
-                                + " first and not after the second."),
+                        "Times count from the injection, on one clock. Two figures are an interval within which the event happened."),
                 new PageBlock.TableBlock(table.build()));
     }
 
     private List<PageBlock> secondary() {
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Paragraph(
-                "Each under a small load of its own, through every member in turn. A time without an acknowledged write"
-                        + " is counted from the injection on, over all members;"
-                        + " the cost to the clients of each one is below."));
+        blocks.add(
+                new PageBlock.Paragraph(
+                        "Each store had a small load that used its members in turn. Its write outage counts from the injection, over all members. The outage of each member follows below."));
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.describe("Store"),
-                Column.figures("Without a write"),
+                Column.text("Store"),
+                Column.figures("Write outage"),
                 Column.figures("Began"),
-                Column.describe("Predicted"),
+                Column.text("Predicted"),
                 Column.figures("Lost writes"),
-                Column.describe("Shared the node"));
+                Column.text("Shared the node"));
         for (SecondaryFindings secondary : findings.secondary()) {
             Findings.Comparison prediction = secondary.prediction();
             table.row(
@@ -63,7 +61,7 @@ final class SharedNodeSection {
                     table.cell(1, length(secondary.writes()), "", "figure"),
                     table.cell(2, began(secondary.writes()), "", "figure"),
                     prediction == null
-                            ? table.cell(3, "nothing: its timers are not known", "", "")
+                            ? table.cell(3, "none: its timers are unknown", "", "")
                             : table.cell(3, prediction.predicted(), prediction.fits(), ""),
                     table.cell(4, lost(secondary), "", "figure"),
                     table.cell(5, secondary.shares(), "", ""));
@@ -75,12 +73,12 @@ final class SharedNodeSection {
 
     private PageTable each(SecondaryFindings secondary) {
         PageTable.Builder table = new PageTable.Builder(
-                "%s, each member by itself".formatted(secondary.store()),
-                Column.describe("Member"),
-                Column.describe("Kind"),
+                "%s, by member".formatted(secondary.store()),
+                Column.text("Member"),
+                Column.text("Kind"),
                 Column.figures("Longest time without"),
                 Column.figures("Began"),
-                Column.figures("Attempts within"));
+                Column.figures("Calls attempted"));
         List<Gap> gaps = new ArrayList<>(secondary.each());
         gaps.addAll(secondary.answers());
         for (Gap gap : gaps) {
@@ -117,12 +115,12 @@ final class SharedNodeSection {
     }
 
     private static String lost(SecondaryFindings secondary) {
-        Findings.WriteCounts accounts = secondary.accounts();
-        return accounts.readBack()
+        Findings.WriteCounts writeCounts = secondary.accounts();
+        return writeCounts.readBack()
                 ? "%s of %s"
                         .formatted(
-                                Quantities.grouped(accounts.lost()),
-                                Quantities.grouped(accounts.acknowledged() + accounts.acknowledgedLate()))
+                                Quantities.grouped(writeCounts.lost()),
+                                Quantities.grouped(writeCounts.acknowledged() + writeCounts.acknowledgedLate()))
                 : "not read back";
     }
 }

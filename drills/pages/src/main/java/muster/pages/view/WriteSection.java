@@ -24,18 +24,18 @@ final class WriteSection {
         List<Section> sections = new ArrayList<>();
         sections.add(new Section("writes", "Every write accounted for", accounts()));
         List<CheckResult> broken = findings.verdicts().stream()
-                .filter(judged -> !judged.witness().isEmpty())
+                .filter(checked -> !checked.witness().isEmpty())
                 .toList();
         if (!broken.isEmpty()) {
-            sections.add(new Section("violation", "What proves the violation", violation(broken)));
+            sections.add(new Section("violation", "Evidence of the violation", violation(broken)));
         }
         return sections;
     }
 
     private List<PageBlock> accounts() {
         WriteCounts accounts = findings.accounts();
-        PageTable.Builder table = new PageTable.Builder(
-                "", Column.describe("Account"), Column.figures("Writes"), Column.describe("Meaning"));
+        PageTable.Builder table =
+                new PageTable.Builder("", Column.text("Account"), Column.figures("Writes"), Column.text("Meaning"));
         entry(table, "attempted", accounts.attempted(), "were sent");
         entry(table, "acknowledged", accounts.acknowledged(), "acknowledged in time");
         entry(
@@ -50,8 +50,8 @@ final class WriteSection {
                     accounts.acknowledgedLocally(),
                     "acknowledged, with the warning that no standby confirmed it");
         }
-        entry(table, "refused", accounts.refused(), "surely not applied");
-        entry(table, "unknown", accounts.unknown(), "perhaps applied: the client got no answer");
+        entry(table, "refused", accounts.refused(), "definitely not applied");
+        entry(table, "unknown", accounts.unknown(), "possibly applied: the client got no answer");
         if (!accounts.readBack()) {
             return List.of(
                     new PageBlock.TableBlock(table.build()),
@@ -62,15 +62,15 @@ final class WriteSection {
         entry(table, "found", accounts.found(), "acknowledged, and in the store after recovery");
         entry(table, "lost", accounts.lost(), "acknowledged, and not in the store after recovery");
         if (accounts.diverged() > 0) {
-            entry(table, "diverged", accounts.diverged(), "acknowledged, and on the losing side alone; salvaged");
+            entry(table, "diverged", accounts.diverged(), "acknowledged, and only on the losing side; salvaged");
         }
-        entry(table, "unknown, applied", accounts.unknownApplied(), "of the unknown ones, in the store after recovery");
-        entry(table, "resurrected", accounts.resurrected(), "refused, and in the store all the same");
+        entry(table, "unknown, applied", accounts.unknownApplied(), "outcome unknown, and in the store after recovery");
+        entry(table, "resurrected", accounts.resurrected(), "refused, but in the store after recovery");
         entry(table, "duplicated", accounts.duplicated(), "applied more than once");
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(new PageBlock.TableBlock(table.build()));
         if (!accounts.salvages().isEmpty()) {
-            blocks.add(new PageBlock.Paragraph("What existed only on the losing side was salvaged to %s."
+            blocks.add(new PageBlock.Paragraph("The writes that only the losing side had were saved to %s."
                     .formatted(String.join(", ", accounts.salvages()))));
         }
         if (!accounts.missing().isEmpty()) {
@@ -85,13 +85,13 @@ final class WriteSection {
         PageTable.Builder table = new PageTable.Builder(
                 all > MOST_IDS
                         ? "The first %d of %s that are missing".formatted(MOST_IDS, Quantities.count(all, "write"))
-                        : "The writes that are missing",
+                        : "Missing writes",
                 Column.figures("Call"),
-                Column.describe("Account"),
-                Column.describe("Wrote"),
+                Column.text("Account"),
+                Column.text("Wrote"),
                 Column.figures("Client"),
-                Column.describe("Told"),
-                Column.describe("By"),
+                Column.text("Told"),
+                Column.text("By"),
                 Column.figures("At"));
         accounts.missing().stream()
                 .limit(MOST_IDS)
@@ -112,13 +112,12 @@ final class WriteSection {
 
     private List<PageBlock> violation(List<CheckResult> broken) {
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(
-                new PageBlock.Paragraph("Moments in the lists count from the start of the run; the injection is at %s."
-                        .formatted(Quantities.moment(findings.zeroNanos()))));
-        for (CheckResult judged : broken) {
-            blocks.add(new PageBlock.Paragraph(
-                    "%s is %s: %s".formatted(judged.check(), judged.verdict().toUpperCase(Locale.ROOT), judged.why())));
-            blocks.add(new PageBlock.Lines(judged.witness()));
+        blocks.add(new PageBlock.Paragraph("Times in the lists count from the start of the run; the injection is at %s."
+                .formatted(Quantities.moment(findings.zeroNanos()))));
+        for (CheckResult checked : broken) {
+            blocks.add(new PageBlock.Paragraph("%s is %s: %s"
+                    .formatted(checked.check(), checked.verdict().toUpperCase(Locale.ROOT), checked.why())));
+            blocks.add(new PageBlock.Lines(checked.witness()));
         }
         blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.WITNESS));
         return blocks;

@@ -117,7 +117,7 @@ class HistoryPageTest {
                                 "muster report etcd-leader-kill/3"),
                         new UnreadableRun(
                                 "etcd-leader-kill/4",
-                                "report.json: not JSON from line 1, column 2 on",
+                                "report.json: invalid JSON at line 1, column 2",
                                 "muster report etcd-leader-kill/4"),
                         new UnreadableRun(
                                 "etcd-leader-kill/5",
@@ -128,7 +128,7 @@ class HistoryPageTest {
                                 "ExamRecord is no object",
                                 "restore the file from a copy, or delete it"));
         assertThat(text(Dom.parse(HistoryPage.of(history)), "unreadable"))
-                .contains("etcd-leader-kill/4: report.json: not JSON from line 1, column 2 on. Next: muster report");
+                .contains("etcd-leader-kill/4: report.json: invalid JSON at line 1, column 2. Next: muster report");
     }
 
     @Test
@@ -144,7 +144,7 @@ class HistoryPageTest {
         Document read = Dom.parse(Files.readString(page));
         requireSelfContained(read);
         assertThat(read.getDocumentElement().getTextContent())
-                .contains("a fault is still open", "interrupted, and recovered", "<script>alert(1)</script>");
+                .contains("a fault is still open", "interrupted and recovered", "<script>alert(1)</script>");
         for (Element link : Dom.all(read, "a")) {
             String href = link.getAttribute("href");
             assertThat(href.startsWith("#") || Files.exists(folder.resolve(href)))

@@ -25,7 +25,7 @@ class RunbookCheckTest {
             "2026-12-20",
             "etcd 3.4.23",
             "Writes paused.",
-            List.of(new RunbookRecording.Figure("Without writes", "1.3 s")),
+            List.of(new RunbookRecording.Figure("Write outage", "1.3 s")),
             List.of(new RunbookRecording.Output("first", "etcdctl alarm list", "In the lab:", "alarm:NOSPACE")));
 
     private static final String PAGE = page("Writes hang.");
@@ -62,8 +62,8 @@ class RunbookCheckTest {
     void page_hasCommandsOfItsSiteAndRecordedOutputs() {
         assertThat(PAGE)
                 .contains(
-                        "```sh\n# on the server in question\njournalctl -u k3s",
-                        "# changes the cluster; on the server in question\nsystemctl start k3s",
+                        "```sh\n# on the affected server\njournalctl -u k3s",
+                        "# changes the cluster; on the affected server\nsystemctl start k3s",
                         "```text\nalarm:NOSPACE\n```",
                         "| No leader. | A \\| B | Go to [etcd-quorum-loss](etcd-quorum-loss.md). |",
                         "Expires: 2027-03-20")

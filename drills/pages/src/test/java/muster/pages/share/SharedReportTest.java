@@ -75,7 +75,7 @@ class SharedReportTest {
         String page = text(share(named(Map.of("m1", "write", "m2", "a", "m3", "leader", "n1", "node"))));
         assertThat(page)
                 .contains("m-1, m-2, m-3", "every acknowledged write survived")
-                .contains("The etcd leader dies", "Losing the leader costs one election")
+                .contains("The etcd leader dies", "Losing the leader stops writes for one election")
                 .startsWith(figures(text(share(sample))));
     }
 

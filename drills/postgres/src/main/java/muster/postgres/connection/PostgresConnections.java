@@ -111,7 +111,7 @@ public final class PostgresConnections {
         } catch (SQLException e) {
             throw PostgresOutcomes.asksForPlainPassword(e)
                     ? new SQLException(
-                            "it asks for the password in clear text or as an MD5 sum, and did not prove who it is",
+                            "it requests the password in clear text or as an MD5 hash, and its identity is not verified",
                             PostgresOutcomes.NOT_LET_IN,
                             e)
                     : e;
@@ -200,7 +200,7 @@ public final class PostgresConnections {
     /** Describes how connections are opened, one fact per line. */
     public static List<String> instrument() {
         return List.of(
-                "connect: given up after %d ms; each answer of the handshake after %d s, all of it after %d s"
+                "connect: timeout %d ms; each handshake message %d s, the whole handshake %d s"
                         .formatted(ConnectTimeoutSockets.LIMIT.toMillis(), HANDSHAKE.toSeconds(), LOGIN.toSeconds()),
                 "TCP keepalive is on; no query time-out is set, because it turns a cancelled synchronous commit into success");
     }

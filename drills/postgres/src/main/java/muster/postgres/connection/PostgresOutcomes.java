@@ -132,7 +132,7 @@ public final class PostgresOutcomes {
     public static Suggestion remedy(SQLException error, @CompileTimeConstant String usual) {
         return error.getCause() instanceof SQLException cause && asksForPlainPassword(cause)
                 ? Suggestion.of(
-                        "let its pg_hba.conf ask for scram-sha-256, or have its certificate verified: PGSSLMODE=verify-full")
+                        "use scram-sha-256 in its pg_hba.conf, or verify its certificate: PGSSLMODE=verify-full")
                 : Suggestion.of(usual);
     }
 

@@ -154,7 +154,7 @@ public final class DiskTable implements AutoCloseable {
                             "a temporary file in %s cannot be written: %s",
                             System.getProperty("java.io.tmpdir"),
                             e.getMessage()),
-                    "make room there, or name another folder: export TMPDIR=FOLDER",
+                    "free disk space there, or use another folder: export TMPDIR=FOLDER",
                     e);
         }
     }

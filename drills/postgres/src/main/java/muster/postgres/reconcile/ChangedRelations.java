@@ -26,30 +26,30 @@ record ChangedRelations(Set<String> shared, Set<String> catalogs, Set<String> ta
             """;
 
     /** Reads the changed relations. The result is empty if the server's WAL cannot be read. */
-    static ChangedRelations of(ServerSnapshot view, String database) throws SQLException {
+    static ChangedRelations of(ServerSnapshot snapshot, String database) throws SQLException {
         Set<String> shared = new HashSet<>();
         Set<String> catalogs = new HashSet<>();
         Set<String> tables = new HashSet<>();
-        DivergedHistory branch = view.branch();
-        if (branch == null) {
+        DivergedHistory diverged = snapshot.branch();
+        if (diverged == null) {
             return new ChangedRelations(shared, catalogs, tables, false);
         }
-        Set<Long> sharedFiles = branch.changedFiles(0);
+        Set<Long> sharedFiles = diverged.changedFiles(0);
         Set<Long> left = new HashSet<>();
-        Connection connection = view.in(database);
+        Connection connection = snapshot.in(database);
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(RELATIONS)) {
             boolean first = true;
             while (row.next()) {
                 if (first) {
-                    left.addAll(branch.changedFiles(row.getLong(6)));
+                    left.addAll(diverged.changedFiles(row.getLong(6)));
                     first = false;
                 }
                 long file = row.getLong(1);
                 // TRUNCATE writes no rows, but assigns a new file. The transaction that wrote the table's catalog row
                 // reveals it.
                 boolean changed = (row.getBoolean(2) ? sharedFiles.contains(file) : left.remove(file))
-                        || branch.commit(Long.parseLong(row.getString(7))).isPresent();
+                        || diverged.commit(Long.parseLong(row.getString(7))).isPresent();
                 // TOAST tables change with their main tables, and materialized views are derived from tables.
                 if (changed && row.getString(5).equals("r")) {
                     if (row.getBoolean(2)) {

@@ -65,26 +65,26 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
                 FROM pg_catalog.pg_class c WHERE pg_catalog.pg_relation_filenode(c.oid) IS NOT NULL
                 """;
 
-        private final ServerSnapshot view;
-        private final DivergedHistory branch;
+        private final ServerSnapshot snapshot;
+        private final DivergedHistory diverged;
         private final Map<RelationFile, Category> places = new HashMap<>();
         private final Set<Long> compared = new HashSet<>();
 
-        /** @param branch the server's branch */
-        Builder(ServerSnapshot view, DivergedHistory branch) {
-            this.view = view;
-            this.branch = branch;
+        /** @param diverged the server's branch */
+        Builder(ServerSnapshot snapshot, DivergedHistory diverged) {
+            this.snapshot = snapshot;
+            this.diverged = diverged;
         }
 
         String server() {
-            return view.name();
+            return snapshot.name();
         }
 
         /** Adds the relations of a database that was entered. */
         void add(String database) throws SQLException {
-            long oid = Objects.requireNonNull(view.oids().get(database));
+            long oid = Objects.requireNonNull(snapshot.oids().get(database));
             compared.add(oid);
-            Connection connection = view.in(database);
+            Connection connection = snapshot.in(database);
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery(RELATIONS)) {
                 while (row.next()) {
@@ -107,19 +107,19 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
             // There can be as many transactions as changed rows.
             try (DiskTable found = new DiskTable(1);
                     DiskTable unexplained = new DiskTable(0)) {
-                branch.readChanges((file, xid) -> place(file).ifPresent(place -> {
-                    if (!found.contains(xid) || place.rank < found.get(xid, 0)) {
-                        found.put(xid, place.rank);
+                diverged.readChanges((file, xid) -> place(file).ifPresent(category -> {
+                    if (!found.contains(xid) || category.rank < found.get(xid, 0)) {
+                        found.put(xid, category.rank);
                     }
                 }));
-                branch.extensionCommits().filter(xid -> !found.contains(xid)).forEach(unexplained::put);
+                diverged.extensionCommits().filter(xid -> !found.contains(xid)).forEach(unexplained::put);
                 return new Result(
                         new CommitAccount(
                                 count(found, Category.TABLE),
                                 count(found, Category.DEFINITION),
                                 count(found, Category.OTHER_DATABASE),
                                 count(found, Category.DISCARDED),
-                                Math.toIntExact(branch.transactions() - found.size())),
+                                Math.toIntExact(diverged.transactions() - found.size())),
                         unexplained.size());
             }
         }
@@ -132,12 +132,15 @@ public record CommitAccount(int tables, int definitions, int otherDatabases, int
             if (compared.contains(file.database())) {
                 return Optional.of(Category.DISCARDED);
             }
-            return view.oids().containsValue(file.database()) ? Optional.of(Category.OTHER_DATABASE) : Optional.empty();
+            return snapshot.oids().containsValue(file.database())
+                    ? Optional.of(Category.OTHER_DATABASE)
+                    : Optional.empty();
         }
 
-        private static int count(DiskTable found, Category place) {
-            return Math.toIntExact(
-                    found.keys().filter(xid -> found.get(xid, 0) == place.rank).count());
+        private static int count(DiskTable found, Category category) {
+            return Math.toIntExact(found.keys()
+                    .filter(xid -> found.get(xid, 0) == category.rank)
+                    .count());
         }
     }
 }

@@ -55,7 +55,7 @@ final class DurableFile implements AutoCloseable {
         String written = HexFormat.of().formatHex(sum.digest());
         String read = sumOf(file);
         if (!written.equals(read) || Files.size(file) != bytes) {
-            throw new IOException("%s does not hold what was written to it".formatted(file));
+            throw new IOException("%s differs from what was written to it".formatted(file));
         }
         return new SalvageReport.SavedFile(folder.relativize(file).toString(), rows, bytes, written);
     }

@@ -26,24 +26,25 @@ final class LogicalDecoding {
         Map<String, String> theirs = slots(there.in(entry));
         found.addAll(onlyOn(here, ours, theirs));
         found.addAll(onlyOn(there, theirs, ours));
-        for (ServerSnapshot view : List.of(here, there)) {
-            DivergedHistory branch = view.branch();
-            DivergedHistory.Messages messages = branch == null ? new DivergedHistory.Messages(0, 0) : branch.messages();
+        for (ServerSnapshot snapshot : List.of(here, there)) {
+            DivergedHistory diverged = snapshot.branch();
+            DivergedHistory.Messages messages =
+                    diverged == null ? new DivergedHistory.Messages(0, 0) : diverged.messages();
             if (messages.count() > 0) {
                 found.add(new Unsalvageable(
                         Unsalvageable.Kind.LOGICAL_MESSAGES,
                         "",
-                        "%d of %s".formatted(messages.count(), view.name()),
+                        "%d of %s".formatted(messages.count(), snapshot.name()),
                         true,
                         "%d bytes, from pg_logical_emit_message()".formatted(messages.bytes()),
-                        List.of(view.name())));
+                        List.of(snapshot.name())));
             }
         }
         return found;
     }
 
     private static List<Unsalvageable> onlyOn(
-            ServerSnapshot view, Map<String, String> slots, Map<String, String> others) {
+            ServerSnapshot snapshot, Map<String, String> slots, Map<String, String> others) {
         return slots.entrySet().stream()
                 .filter(slot -> !others.containsKey(slot.getKey()))
                 .map(slot -> new Unsalvageable(
@@ -51,8 +52,8 @@ final class LogicalDecoding {
                         "",
                         slot.getKey(),
                         true,
-                        "only on %s, %s".formatted(view.name(), slot.getValue()),
-                        List.of(view.name())))
+                        "only on %s, %s".formatted(snapshot.name(), slot.getValue()),
+                        List.of(snapshot.name())))
                 .toList();
     }
 

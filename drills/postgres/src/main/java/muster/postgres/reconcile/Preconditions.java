@@ -57,7 +57,7 @@ final class Preconditions {
             throw winner.connector().explain(e);
         }
         checked.add(new Precondition(
-                loser.name() + " is stopped", State.WILL_HOLD, "it is shut down cleanly before its data is touched"));
+                loser.name() + " is stopped", State.WILL_HOLD, "it is shut down cleanly before its data is changed"));
         return checked;
     }
 
@@ -65,7 +65,7 @@ final class Preconditions {
         String hints = setting(connection, "wal_log_hints");
         String sums = setting(connection, "data_checksums");
         add(
-                "changes of hint bits are in the log",
+                "hint bit changes are WAL-logged",
                 hints.equals("on") || sums.equals("on"),
                 "%s: wal_log_hints is %s, data checksums are %s"
                         .formatted(pair.here().name(), hints, sums));
@@ -78,7 +78,7 @@ final class Preconditions {
 
     private void loserWal(Connection connection) throws SQLException {
         ReconcileServerState serverState = pair.here().state();
-        String name = "the log reaches back to the last common checkpoint";
+        String name = "the WAL reaches back to the last common checkpoint";
         try {
             LastCheckpoint checkpoint = LastCheckpoint.before(
                     new SqlWalFiles(connection), serverState.ancestry(), serverState.segmentBytes(), pair.fork());
@@ -93,7 +93,7 @@ final class Preconditions {
     private void winnerWal(LastCheckpoint checkpoint) throws SQLException {
         ServerPair.ConnectedServer winner = pair.there();
         ReconcileServerState serverState = winner.state();
-        String name = "the winner has the log from there on";
+        String name = "the winner has the WAL since that checkpoint";
         try (Connection connection = winner.connector().open()) {
             long segment = checkpoint.redo() - checkpoint.redo() % serverState.segmentBytes();
             Optional<byte[]> first = new SqlWalFiles(connection)
@@ -133,7 +133,7 @@ final class Preconditions {
                                 + SqlText.literal(loser))
                 .equals("0");
         if (there) {
-            add("a slot for " + loser, true, "%s has one of that name".formatted(winner));
+            add("a slot for " + loser, true, "%s has a slot of that name".formatted(winner));
             return;
         }
         if (Integer.parseInt(used) >= Integer.parseInt(most)) {
@@ -150,7 +150,7 @@ final class Preconditions {
         checked.add(new Precondition(
                 "a slot for " + loser,
                 State.WILL_HOLD,
-                "%s has none; it is made, %s of %s are used".formatted(winner, used, most)));
+                "%s has none; it will be created, %s of %s are used".formatted(winner, used, most)));
     }
 
     private static int timeline(ServerPair.ConnectedServer connectedServer) {

@@ -44,8 +44,8 @@ public record ReconcileServerState(
      *
      * @throws SQLException if it does not answer
      */
-    static ReconcileServerState ask(ServerConnector access) throws SQLException {
-        try (Connection connection = access.replication();
+    static ReconcileServerState ask(ServerConnector connector) throws SQLException {
+        try (Connection connection = connector.replication();
                 Statement statement = connection.createStatement()) {
             String identifier;
             int timeline;
@@ -61,7 +61,7 @@ public record ReconcileServerState(
             }
             try (ResultSet row = SingleRowQuery.one(statement, SELF)) {
                 return new ReconcileServerState(
-                        access.server(),
+                        connector.server(),
                         identifier,
                         row.getInt(1),
                         row.getBoolean(2),

@@ -179,7 +179,7 @@ public final class Reconciliation {
             throw new UserException(
                     ErrorMessage.of("nothing-changed", "%s; nothing was changed", e.getMessage()),
                     Suggestion.of(
-                            "let %s and %s reach each other, then muster reconcile",
+                            "restore the network between %s and %s, then muster reconcile",
                             journal.begun().loser(), journal.begun().winner()),
                     e);
         }
@@ -195,15 +195,15 @@ public final class Reconciliation {
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
             text = salvage(survey, journal);
         }
-        LosingNode.CopySpace room = node.room();
+        LosingNode.CopySpace space = node.room();
         requireConsent(
                 journal,
-                room.fits() ? List.of() : List.of(withoutCopy(journal.begun().loser(), room)));
+                space.fits() ? List.of() : List.of(withoutCopy(journal.begun().loser(), space)));
         return text;
     }
 
-    private static Unsalvageable withoutCopy(String server, LosingNode.CopySpace room) {
-        return new Unsalvageable(Unsalvageable.Kind.NO_COPY, "", server, true, room.describe(), List.of(server));
+    private static Unsalvageable withoutCopy(String server, LosingNode.CopySpace space) {
+        return new Unsalvageable(Unsalvageable.Kind.NO_COPY, "", server, true, space.describe(), List.of(server));
     }
 
     /** Asks for each loss that was not accepted yet. */
@@ -259,11 +259,11 @@ public final class Reconciliation {
                 splitBrain.connectedServer(splitBrain.server(journal.begun().winner())));
         String text;
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
-            DivergedHistory branch = survey.here().branch();
-            text = branch != null && !branch.committedSince(Lsn.parse(salvage.seenTo()))
+            DivergedHistory diverged = survey.here().branch();
+            text = diverged != null && !diverged.committedSince(Lsn.parse(salvage.seenTo()))
                     ? "nothing was committed on %s after the salvage"
                             .formatted(journal.begun().loser())
-                    : "salvaged again, with what was committed after the first time: " + salvage(survey, journal);
+                    : "salvaged again, including later commits: " + salvage(survey, journal);
         }
         node.stop();
         return text;
@@ -272,7 +272,7 @@ public final class Reconciliation {
     private String tryOut(LosingNode node, StepJournal journal) throws InterruptedException {
         SalvageReport report = journal.salvage().orElseThrow();
         if (report.rows() == 0) {
-            return "there is no row to try";
+            return "there is no row to test";
         }
         try {
             SalvageTrial.Result result =
@@ -283,8 +283,11 @@ public final class Reconciliation {
         } catch (IOException e) {
             throw new UserException(
                     ErrorMessage.of(
-                            "salvage-not-tried", "the salvage %s cannot be tried: %s", report.folder(), e.getMessage()),
-                    "make room there",
+                            "salvage-not-tried",
+                            "the salvage %s cannot be tested: %s",
+                            report.folder(),
+                            e.getMessage()),
+                    "free disk space there",
                     e);
         }
     }
@@ -327,19 +330,19 @@ public final class Reconciliation {
                 .toList();
         return failing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("pg_rewind would be refused, it lacks: " + String.join("; ", failing));
+                : Optional.of("pg_rewind cannot run; it needs: " + String.join("; ", failing));
     }
 
     /**
      * Runs CHECKPOINT on the winner. pg_rewind reads the winner's control file, which has the old timeline until a checkpoint is complete.
      */
     private void checkpoint(String winner) {
-        ServerConnector access = splitBrain.connector(splitBrain.server(winner));
-        try (Connection connection = access.open();
+        ServerConnector connector = splitBrain.connector(splitBrain.server(winner));
+        try (Connection connection = connector.open();
                 Statement statement = connection.createStatement()) {
             statement.execute("CHECKPOINT");
         } catch (SQLException e) {
-            throw access.explain(e);
+            throw connector.explain(e);
         }
     }
 

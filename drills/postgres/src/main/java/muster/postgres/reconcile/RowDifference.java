@@ -35,7 +35,7 @@ public record RowDifference(
     String conflict() {
         if (change == RowChange.EQUAL_ON_BOTH) {
             return keyReused
-                    ? "two rows with one key and equal values; if they are two things, insert this one with a new key"
+                    ? "two rows with one key and equal values; if they are different records, insert this one with a new key"
                     : "both sides updated it to equal values; if the updates add up, as two withdrawals do, repeat one by hand";
         }
         return keyReused

@@ -29,21 +29,22 @@ final class RowReader {
 
     private final ComparedTable table;
     private final Connection connection;
-    private final @Nullable DivergedHistory branch;
+    private final @Nullable DivergedHistory diverged;
     private final TableCatalog.Entry entry;
     private final boolean rawBytes;
 
     private RowReader(
-            ComparedTable table, Connection connection, @Nullable DivergedHistory branch, TableCatalog catalog) {
+            ComparedTable table, Connection connection, @Nullable DivergedHistory diverged, TableCatalog catalog) {
         this.table = table;
         this.connection = connection;
-        this.branch = branch;
+        this.diverged = diverged;
         this.entry = catalog.entry(table);
         this.rawBytes = catalog.rawBytes();
     }
 
-    static RowReader of(ComparedTable table, ServerSnapshot view) {
-        return new RowReader(table, view.in(table.database()), view.branch(), view.catalog(table.database()));
+    static RowReader of(ComparedTable table, ServerSnapshot snapshot) {
+        return new RowReader(
+                table, snapshot.in(table.database()), snapshot.branch(), snapshot.catalog(table.database()));
     }
 
     /**
@@ -162,7 +163,7 @@ final class RowReader {
 
     /** Returns the commit that deleted a row on this server, by the position of the row's version at the fork; empty if none is known. */
     Optional<Commit> deletion(Tuple base) {
-        return branch == null ? Optional.empty() : branch.deletion(base);
+        return diverged == null ? Optional.empty() : diverged.deletion(base);
     }
 
     /**
@@ -170,7 +171,7 @@ final class RowReader {
      * row, or truncated or rewrote the table.
      */
     boolean keeps(Tuple base) {
-        return branch != null && base.relation() == entry.file() && !branch.isUpdated(base);
+        return diverged != null && base.relation() == entry.file() && !diverged.isUpdated(base);
     }
 
     private Row row(ResultSet answer) throws SQLException {
@@ -182,15 +183,15 @@ final class RowReader {
             values.add(text(answer, SYSTEM_COLUMNS + table.key().size() + i));
         }
         Instant tracked = stamped == null ? null : stamped.toInstant();
-        if (branch == null) {
+        if (diverged == null) {
             return new Row(new RowVersion(values, xmin, tracked, null), null, place);
         }
-        Optional<Commit> commit = branch.commit(xmin);
+        Optional<Commit> commit = diverged.commit(xmin);
         if (commit.isEmpty()) {
             return new Row(new RowVersion(values, xmin, tracked, false), null, place);
         }
         RowVersion version =
                 new RowVersion(values, commit.get().xid(), commit.get().at(), true);
-        return new Row(version, branch.origin(place, xmin), place);
+        return new Row(version, diverged.origin(place, xmin), place);
     }
 }

@@ -99,10 +99,10 @@ final class SalvageFolder {
         return new UserException(
                 ErrorMessage.of(
                         "salvage-not-written",
-                        "the losing server's data were not touched, because the salvage %s cannot be written: %s",
+                        "the losing server's data was not changed, because the salvage %s cannot be written: %s",
                         folder,
                         cause.getMessage()),
-                "make room there",
+                "free disk space there",
                 cause);
     }
 

@@ -53,7 +53,7 @@ final class SalvageScript implements AutoCloseable {
         while (!line.equals(end)) {
             line = line();
             if (line == null) {
-                throw new IOException("a row has no end, it begins in line " + first);
+                throw new IOException("unterminated row, beginning in line " + first);
             }
             text.append('\n').append(line);
         }

@@ -36,7 +36,7 @@ final class SalvageTrial {
     private static final String NEW = ".new";
 
     /** The line that {@link #ready} replaces. */
-    static final String NOT_TRIED = SqlText.comment("Not tried yet on a copy of the winner's data.");
+    static final String NOT_TRIED = SqlText.comment("Not yet tested on a copy of the winner's data.");
 
     /** A row that refers to an impossible one becomes impossible in the next round. */
     private static final int ROUNDS = 20;
@@ -77,7 +77,7 @@ final class SalvageTrial {
             refusal = server.begin();
         }
         if (refusal.isPresent()) {
-            return new Result(false, 0, "not tried on a copy: " + refusal.get());
+            return new Result(false, 0, "not tested on a copy: " + refusal.get());
         }
         try {
             return new SalvageTrial(server, folder).databases();
@@ -94,9 +94,9 @@ final class SalvageTrial {
                 database(database, place).ifPresent(failure -> failures.add(database + ": " + failure));
             }
         }
-        String rest = moved == 0 ? "" : "; %d rows that are impossible there are in conflicts.sql".formatted(moved);
+        String rest = moved == 0 ? "" : "; %d rows that cannot be applied there are in conflicts.sql".formatted(moved);
         return failures.isEmpty()
-                ? new Result(true, moved, "applied to a copy of the winner's data, where every row arrived" + rest)
+                ? new Result(true, moved, "applied to a copy of the winner's data, without errors" + rest)
                 : new Result(false, moved, String.join("; ", failures) + rest);
     }
 
@@ -127,7 +127,7 @@ final class SalvageTrial {
                 return Optional.of(ForeignText.line(whole.errors()));
             }
         }
-        return Optional.of("rows were still impossible after %d rounds".formatted(ROUNDS));
+        return Optional.of("rows still failed after %d rounds".formatted(ROUNDS));
     }
 
     private Optional<String> check(String database, Path place) throws InterruptedException, IOException {
@@ -139,7 +139,7 @@ final class SalvageTrial {
         }
         return Optional.of(
                 output.exit() == 0
-                        ? "%d rows did not arrive as they are on the losing server: %s"
+                        ? "%d rows differ from the losing server's after the test: %s"
                                 .formatted(different.lines().count(), ForeignText.line(different))
                         : ForeignText.line(output.errors()));
     }
@@ -221,7 +221,7 @@ final class SalvageTrial {
     }
 
     private static void ready(Path place) throws IOException {
-        String tried = SqlText.comment("Tried at %s on a copy of the winner's data: every row arrived."
+        String tried = SqlText.comment("Tested at %s on a copy of the winner's data: every row was applied."
                 .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
         writeNew(place, SALVAGE, part -> Optional.of(part.text().equals(NOT_TRIED) ? tried : part.text()));
         replace(place, SALVAGE);

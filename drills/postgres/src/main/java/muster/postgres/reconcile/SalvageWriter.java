@@ -107,9 +107,9 @@ final class SalvageWriter {
             check.line("\\pset format unaligned");
             check.line("\\pset tuples_only on");
             check.line(ServerConnector.SETTINGS + " SET client_encoding = 'UTF8';");
-            preface(safe, "Rows of %1$s that %2$s had not touched", "salvage.sql", database);
-            preface(contested, "Rows of %1$s that %2$s had touched as well", "conflicts.sql", database);
-            contested.line(SqlText.comment("Each statement overrules %s. Choose them one by one."
+            preface(safe, "Rows of %1$s that %2$s did not change", "salvage.sql", database);
+            preface(contested, "Rows of %1$s that %2$s changed too", "conflicts.sql", database);
+            contested.line(SqlText.comment("Each statement overwrites a row of %s. Review them one by one."
                     .formatted(survey.there().name())));
             frame.begin(safe);
             frame.begin(contested);
@@ -164,19 +164,19 @@ final class SalvageWriter {
         words.add(title.formatted(survey.here().name(), winner)
                 + " when both were compared, at %s.".formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
         words.add("Run it on %s: psql -X -f %s DATABASE".formatted(winner, name));
-        words.add("It ends at the first error, with exit code 3, and has changed nothing then.");
+        words.add("At the first error, it rolls back and exits with code 3.");
         words.add("After it, check.sql prints the rows that are not as they were on %s."
                 .formatted(survey.here().name()));
         words.add("");
         words.add("Triggers do not fire for these rows. Tables with triggers are locked against writes until it ends.");
         words.add("Each row is written with the rights of its table's owner, and must still be as it was.");
-        words.add("It cannot know whether keys that sequences gave on both servers mean the same thing.");
+        words.add("It cannot tell whether equal keys from the sequences of both servers are the same record.");
         List<Unsalvageable> missing = lost.stream()
                 .filter(each -> each.database().isEmpty() || each.database().equals(database))
                 .toList();
         words.add(
                 missing.isEmpty()
-                        ? "Every commit in the log of %s is accounted for."
+                        ? "Every commit in the WAL of %s is accounted for."
                                 .formatted(survey.here().name())
                         : "Committed on %s, and NOT in these files:"
                                 .formatted(survey.here().name()));

@@ -154,7 +154,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
                             PostgresOutcomes.describe(error)),
                     PostgresOutcomes.remedy(
                             error,
-                            "put the role's password into ~/.pgpass, and see that pg_hba.conf allows a superuser's replication connection"),
+                            "put the role's password into ~/.pgpass, and check that pg_hba.conf allows a superuser's replication connection"),
                     error);
         }
         if (state.equals(LOCKED)) {

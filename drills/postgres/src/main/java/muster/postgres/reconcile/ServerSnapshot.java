@@ -44,7 +44,7 @@ final class ServerSnapshot implements AutoCloseable {
             SELECT datname, oid::bigint, datallowconn AND datname <> '%s' FROM pg_catalog.pg_database ORDER BY datname
             """.formatted(TEMPLATE);
 
-    private final ServerConnector access;
+    private final ServerConnector connector;
     private final ReconcileServerState serverState;
     private final Map<String, Session> sessions = new LinkedHashMap<>();
     private final Map<String, Long> oids = new TreeMap<>();
@@ -53,11 +53,11 @@ final class ServerSnapshot implements AutoCloseable {
     private final DivergedHistoryReader log;
     private final FlushedLog flushed = new FlushedLog();
     private List<Commit> waiting = List.of();
-    private @Nullable DivergedHistory branch;
+    private @Nullable DivergedHistory diverged;
     private String unreadable = "";
 
-    private ServerSnapshot(ServerConnector access, ReconcileServerState serverState, TimelineHistory.Fork fork) {
-        this.access = access;
+    private ServerSnapshot(ServerConnector connector, ReconcileServerState serverState, TimelineHistory.Fork fork) {
+        this.connector = connector;
         this.serverState = serverState;
         this.log = new DivergedHistoryReader(
                 serverState.ancestry(), serverState.segmentBytes(), serverState.major(), fork);
@@ -71,9 +71,9 @@ final class ServerSnapshot implements AutoCloseable {
             WinnerConstraints constraints) {}
 
     /** Takes the snapshot. */
-    static ServerSnapshot take(ServerConnector access, ReconcileServerState serverState, TimelineHistory.Fork fork)
+    static ServerSnapshot take(ServerConnector connector, ReconcileServerState serverState, TimelineHistory.Fork fork)
             throws InterruptedException {
-        ServerSnapshot view = new ServerSnapshot(access, serverState, fork);
+        ServerSnapshot view = new ServerSnapshot(connector, serverState, fork);
         boolean taken = false;
         try {
             view.openAll();
@@ -82,7 +82,7 @@ final class ServerSnapshot implements AutoCloseable {
             taken = true;
             return view;
         } catch (SQLException e) {
-            throw access.explain(e);
+            throw connector.explain(e);
         } finally {
             if (!taken) {
                 view.close();
@@ -126,7 +126,7 @@ final class ServerSnapshot implements AutoCloseable {
             open(database);
             readBranch();
         } catch (SQLException e) {
-            throw access.explain(e);
+            throw connector.explain(e);
         }
     }
 
@@ -180,7 +180,7 @@ final class ServerSnapshot implements AutoCloseable {
      * WAL.
      */
     long seenTo() {
-        DivergedHistory known = branch;
+        DivergedHistory known = diverged;
         if (known == null) {
             return serverState.end();
         }
@@ -193,7 +193,7 @@ final class ServerSnapshot implements AutoCloseable {
     /** Returns what happened after the fork; null if the WAL does not show it, see {@link #unreadable}. */
     @Nullable
     DivergedHistory branch() {
-        return branch;
+        return diverged;
     }
 
     /** Explains why the WAL does not show what happened after the fork; empty if it does. */
@@ -219,7 +219,7 @@ final class ServerSnapshot implements AutoCloseable {
 
     private void openAll() throws SQLException {
         List<String> names = new ArrayList<>();
-        try (Connection entry = access.open();
+        try (Connection entry = connector.open();
                 Statement statement = entry.createStatement();
                 ResultSet rows = statement.executeQuery(DATABASES)) {
             while (rows.next()) {
@@ -252,7 +252,7 @@ final class ServerSnapshot implements AutoCloseable {
                             sessions.remove(sessions.keySet().iterator().next()))
                     .connection());
         }
-        Connection connection = access.open(name);
+        Connection connection = connector.open(name);
         boolean opened = false;
         try {
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -280,12 +280,12 @@ final class ServerSnapshot implements AutoCloseable {
      * moments.
      */
     private void findWaiting() throws SQLException, InterruptedException {
-        DivergedHistory known = branch;
+        DivergedHistory known = diverged;
         if (known == null || serverState.recovering()) {
             return;
         }
         for (int i = 0; i < POLLS; i++) {
-            try (Connection connection = access.open()) {
+            try (Connection connection = connector.open()) {
                 TransactionSnapshot now = TransactionSnapshot.of(connection);
                 waiting = known.committed()
                         .filter(xid -> !now.shows(xid))
@@ -307,12 +307,12 @@ final class ServerSnapshot implements AutoCloseable {
                     .formatted(DivergedHistoryReader.OLDEST_MAJOR, DivergedHistoryReader.NEWEST_MAJOR, major);
             return;
         }
-        try (Connection connection = access.open()) {
-            branch = log.read(
+        try (Connection connection = connector.open()) {
+            diverged = log.read(
                     new SqlWalFiles(connection),
                     serverState.recovering() ? replayed(connection) : flushed.end(connection));
         } catch (MissingWalException e) {
-            branch = null;
+            diverged = null;
             unreadable = String.valueOf(e.getMessage());
         }
     }

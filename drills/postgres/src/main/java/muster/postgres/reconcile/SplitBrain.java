@@ -107,7 +107,7 @@ public final class SplitBrain {
             throw new UserException(
                     ErrorMessage.of(
                             "too-many-primaries",
-                            "%d servers are primaries: %s; two are reconciled at a time",
+                            "%d servers are primaries: %s; Muster reconciles two at a time",
                             primaries.size(),
                             names(primaries)),
                     "stop all but two of them, then muster reconcile");
@@ -182,7 +182,7 @@ public final class SplitBrain {
                                 here.name(),
                                 there.name(),
                                 here.state().ancestry().timeline()),
-                        "save what you need from one of them by pg_dump, then rebuild it with pg_basebackup"));
+                        "save what you need from one of them with pg_dump, then rebuild it with pg_basebackup"));
         return new ServerPair(here, there, fork);
     }
 

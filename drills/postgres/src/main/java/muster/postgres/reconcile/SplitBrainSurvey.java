@@ -167,21 +167,21 @@ final class SplitBrainSurvey implements AutoCloseable {
     private Unsalvageable unread(ComparedTable table, String reason) {
         List<String> failed = new ArrayList<>();
         List<String> changedOn = new ArrayList<>();
-        for (ServerSnapshot view : List.of(here, there)) {
+        for (ServerSnapshot snapshot : List.of(here, there)) {
             try {
-                if (view.recover(table.database())) {
-                    failed.add(view.name());
+                if (snapshot.recover(table.database())) {
+                    failed.add(snapshot.name());
                 }
-                if (view.branch() == null
-                        || ChangedRelations.of(view, table.database()).mayHave(table)) {
-                    changedOn.add(view.name());
+                if (snapshot.branch() == null
+                        || ChangedRelations.of(snapshot, table.database()).mayHave(table)) {
+                    changedOn.add(snapshot.name());
                 }
             } catch (SQLException e) {
                 throw new ClusterException(
                         ErrorMessage.of(
                                 "table-unreadable",
                                 "%s: %s cannot be read: %s",
-                                view.name(),
+                                snapshot.name(),
                                 table.title(),
                                 PostgresOutcomes.describe(e)),
                         e);
@@ -253,17 +253,17 @@ final class SplitBrainSurvey implements AutoCloseable {
         there.close();
     }
 
-    private SplitBrainReport.Side side(ServerSnapshot view, UnsalvageableInventory.Result inventory) {
-        ReconcileServerState serverState = view.state();
-        DivergedHistory branch = view.branch();
-        long end = branch == null ? serverState.end() : branch.end();
+    private SplitBrainReport.Side side(ServerSnapshot snapshot, UnsalvageableInventory.Result inventory) {
+        ReconcileServerState serverState = snapshot.state();
+        DivergedHistory diverged = snapshot.branch();
+        long end = diverged == null ? serverState.end() : diverged.end();
         return new SplitBrainReport.Side(
-                view.name(),
+                snapshot.name(),
                 serverState.ancestry().timeline(),
                 Lsn.format(end),
                 Math.max(0, end - pair.fork().lsn()),
-                branch == null ? -1 : branch.transactions(),
-                view.unreadable(),
-                inventory.accounts().get(view.name()));
+                diverged == null ? -1 : diverged.transactions(),
+                snapshot.unreadable(),
+                inventory.accounts().get(snapshot.name()));
     }
 }

@@ -48,8 +48,8 @@ public final class StepJournal implements AutoCloseable {
             StepJournal journal = new StepJournal(StepLog.unfinished(
                             root,
                             ReconcileEntry.class,
-                            lines -> lines.getFirst() instanceof ReconcileEntry.Started begun
-                                    && begun.name().equals(each))
+                            lines -> lines.getFirst() instanceof ReconcileEntry.Started startEntry
+                                    && startEntry.name().equals(each))
                     .orElseThrow());
             if (journal.untried()) {
                 return Optional.of(journal);
@@ -65,8 +65,8 @@ public final class StepJournal implements AutoCloseable {
      * @param root the folder of all reconciliations
      * @throws UserException if the journal cannot be written; the caller must then change nothing
      */
-    public static StepJournal begin(Path root, ReconcileEntry.Started begun) {
-        return new StepJournal(StepLog.begin(root.resolve(begun.name()), begun));
+    public static StepJournal begin(Path root, ReconcileEntry.Started startEntry) {
+        return new StepJournal(StepLog.begin(root.resolve(startEntry.name()), startEntry));
     }
 
     /** Returns the folder of the journal and the salvage. */

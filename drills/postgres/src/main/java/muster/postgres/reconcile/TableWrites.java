@@ -16,13 +16,13 @@ record TableWrites(Connection connection, long rows, long oldestXid) {
     static TableWrites of(ServerSnapshot server, ComparedTable table) {
         Connection connection = server.in(table.database());
         TableCatalog.Entry entry = server.catalog(table.database()).entry(table);
-        DivergedHistory branch = server.branch();
-        return branch == null
+        DivergedHistory diverged = server.branch();
+        return diverged == null
                 ? new TableWrites(connection, 0, 0)
                 : new TableWrites(
                         connection,
-                        branch.changedRows(new RelationFile(entry.databaseOid(), entry.file())),
-                        branch.oldestXid());
+                        diverged.changedRows(new RelationFile(entry.databaseOid(), entry.file())),
+                        diverged.oldestXid());
     }
 
     /** A SQL condition that holds for every row that was written after the fork, and for few others. */

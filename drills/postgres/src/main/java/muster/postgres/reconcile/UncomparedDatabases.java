@@ -24,10 +24,10 @@ final class UncomparedDatabases {
         for (String name : names) {
             List<String> state = new ArrayList<>();
             List<String> changedOn = new ArrayList<>();
-            for (ServerSnapshot view : List.of(here, there)) {
-                state.add("%s: %s".formatted(view.name(), describe(view, name)));
-                if (mayBeChanged(view, name)) {
-                    changedOn.add(view.name());
+            for (ServerSnapshot snapshot : List.of(here, there)) {
+                state.add("%s: %s".formatted(snapshot.name(), describe(snapshot, name)));
+                if (mayBeChanged(snapshot, name)) {
+                    changedOn.add(snapshot.name());
                 }
             }
             if (!changedOn.isEmpty()) {
@@ -38,23 +38,25 @@ final class UncomparedDatabases {
         return found;
     }
 
-    private static boolean mayBeChanged(ServerSnapshot view, String name) {
-        Long oid = view.oids().get(name);
-        DivergedHistory branch = view.branch();
+    private static boolean mayBeChanged(ServerSnapshot snapshot, String name) {
+        Long oid = snapshot.oids().get(name);
+        DivergedHistory diverged = snapshot.branch();
         if (oid == null) {
             return false;
         }
-        return branch == null ? !TEMPLATES.contains(name) : branch.volume(oid).rows() > 0;
+        return diverged == null
+                ? !TEMPLATES.contains(name)
+                : diverged.volume(oid).rows() > 0;
     }
 
-    private static String describe(ServerSnapshot view, String name) {
-        Long oid = view.oids().get(name);
+    private static String describe(ServerSnapshot snapshot, String name) {
+        Long oid = snapshot.oids().get(name);
         if (oid == null) {
             return "no such database";
         }
-        @Nullable String reason = view.unread(name);
-        DivergedHistory branch = view.branch();
-        String change = branch == null ? "changes unknown" : describe(branch.volume(oid));
+        @Nullable String reason = snapshot.unread(name);
+        DivergedHistory diverged = snapshot.branch();
+        String change = diverged == null ? "changes unknown" : describe(diverged.volume(oid));
         return reason == null ? change : "%s, %s".formatted(reason, change);
     }
 

@@ -48,29 +48,30 @@ final class UnloggedTables {
      */
     private record Rows(long all, long recent) {
 
-        static Rows of(ServerSnapshot view, ComparedTable table) throws SQLException {
-            Optional<TableCatalog.Entry> entry = view.catalog(table.database()).find(table);
+        static Rows of(ServerSnapshot snapshot, ComparedTable table) throws SQLException {
+            Optional<TableCatalog.Entry> entry =
+                    snapshot.catalog(table.database()).find(table);
             if (entry.isEmpty()) {
                 return new Rows(0, 0);
             }
-            if (entry.get().unlogged() && view.state().recovering()) {
+            if (entry.get().unlogged() && snapshot.state().recovering()) {
                 return new Rows(-1, 0);
             }
-            DivergedHistory branch = view.branch();
-            if (branch == null || !entry.get().foreignCode().isEmpty()) {
-                long rows =
-                        TableChecksum.of(view.in(table.database()), entry.get()).rows();
+            DivergedHistory diverged = snapshot.branch();
+            if (diverged == null || !entry.get().foreignCode().isEmpty()) {
+                long rows = TableChecksum.of(snapshot.in(table.database()), entry.get())
+                        .rows();
                 return new Rows(rows, rows);
             }
             long all = 0;
             long recent = 0;
-            try (Statement statement = view.in(table.database()).createStatement();
+            try (Statement statement = snapshot.in(table.database()).createStatement();
                     ResultSet row =
                             statement.executeQuery("SELECT xmin::text::bigint, count(*) FROM %s GROUP BY xmin::text"
                                     .formatted(table.source()))) {
                 while (row.next()) {
                     all += row.getLong(2);
-                    recent += branch.commit(row.getLong(1)).isPresent() ? row.getLong(2) : 0;
+                    recent += diverged.commit(row.getLong(1)).isPresent() ? row.getLong(2) : 0;
                 }
             }
             return new Rows(all, recent);

@@ -45,7 +45,7 @@ public record Unsalvageable(
         /** The WAL does not contain its rows. */
         UNLOGGED_TABLE("unlogged table"),
         /** Only one server has the table, or its definitions differ. Its rows are not compared. */
-        TABLE_NOT_ALIKE("table that is not alike on both sides"),
+        TABLE_NOT_ALIKE("table with different definitions"),
         /** An object was created, changed or dropped after the fork. */
         DEFINITION("definition"),
         /** The sequence's counter has advanced. */
@@ -71,7 +71,7 @@ public record Unsalvageable(
         /** The server's machine has no room for a full copy of the data, which would have everything that rows cannot carry. */
         NO_COPY("full copy of the data"),
         /** It is unknown what the server committed. */
-        UNREADABLE_LOG("log that cannot be read");
+        UNREADABLE_LOG("unreadable WAL");
 
         private final String text;
 

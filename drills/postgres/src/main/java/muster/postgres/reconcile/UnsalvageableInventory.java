@@ -62,10 +62,10 @@ final class UnsalvageableInventory {
     private UnsalvageableInventory(ServerSnapshot here, ServerSnapshot there) {
         this.here = here;
         this.there = there;
-        for (ServerSnapshot view : List.of(here, there)) {
-            DivergedHistory branch = view.branch();
-            if (branch != null) {
-                accounts.add(new CommitAccount.Builder(view, branch));
+        for (ServerSnapshot snapshot : List.of(here, there)) {
+            DivergedHistory diverged = snapshot.branch();
+            if (diverged != null) {
+                accounts.add(new CommitAccount.Builder(snapshot, diverged));
             }
         }
     }
@@ -121,32 +121,37 @@ final class UnsalvageableInventory {
     }
 
     /** Adds everything that a server has committed or may still commit, but that its queries do not show. */
-    private void notChecked(ServerSnapshot view) {
-        List<String> server = List.of(view.name());
-        if (!view.unreadable().isEmpty()) {
+    private void notChecked(ServerSnapshot snapshot) {
+        List<String> server = List.of(snapshot.name());
+        if (!snapshot.unreadable().isEmpty()) {
             found.add(new Unsalvageable(
-                    Kind.UNREADABLE_LOG, "", "the write-ahead log of " + view.name(), true, view.unreadable(), server));
+                    Kind.UNREADABLE_LOG,
+                    "",
+                    "the write-ahead log of " + snapshot.name(),
+                    true,
+                    snapshot.unreadable(),
+                    server));
         }
-        for (Commit commit : view.waiting()) {
+        for (Commit commit : snapshot.waiting()) {
             found.add(new Unsalvageable(
                     Kind.WAITING_COMMIT,
                     "",
                     "transaction " + commit.xid(),
                     true,
-                    "in the log of %s since %s; its rows are seen once %s was stopped"
-                            .formatted(view.name(), commit.at(), view.name()),
+                    "in the WAL of %s since %s; its rows become visible after %s has stopped"
+                            .formatted(snapshot.name(), commit.at(), snapshot.name()),
                     server));
         }
-        DivergedHistory branch = view.branch();
-        if (branch != null) {
-            branch.prepared()
+        DivergedHistory diverged = snapshot.branch();
+        if (diverged != null) {
+            diverged.prepared()
                     .forEach(prepared -> found.add(new Unsalvageable(
                             Kind.PREPARED_TRANSACTION,
                             "",
                             prepared.name(),
                             true,
                             "prepared on %s at %s with %s, neither committed nor rolled back"
-                                    .formatted(view.name(), prepared.at(), rows(prepared.rows())),
+                                    .formatted(snapshot.name(), prepared.at(), rows(prepared.rows())),
                             server)));
         }
     }
@@ -155,16 +160,16 @@ final class UnsalvageableInventory {
     private void unread(String database, String reason) throws SQLException {
         List<String> failed = new ArrayList<>();
         List<String> changedOn = new ArrayList<>();
-        for (ServerSnapshot view : List.of(here, there)) {
-            if (view.recover(database)) {
-                failed.add(view.name());
+        for (ServerSnapshot snapshot : List.of(here, there)) {
+            if (snapshot.recover(database)) {
+                failed.add(snapshot.name());
             }
-            DivergedHistory branch = view.branch();
-            if (branch == null
-                    || branch.volume(Objects.requireNonNull(view.oids().get(database)))
+            DivergedHistory diverged = snapshot.branch();
+            if (diverged == null
+                    || diverged.volume(Objects.requireNonNull(snapshot.oids().get(database)))
                                     .rows()
                             > 0) {
-                changedOn.add(view.name());
+                changedOn.add(snapshot.name());
             }
         }
         found.add(new Unsalvageable(
@@ -290,7 +295,8 @@ final class UnsalvageableInventory {
         return servers;
     }
 
-    private static String count(ServerSnapshot view, TableCatalog catalog, ComparedTable table) throws SQLException {
+    private static String count(ServerSnapshot snapshot, TableCatalog catalog, ComparedTable table)
+            throws SQLException {
         Optional<TableCatalog.Entry> entry = catalog.find(table);
         if (entry.isEmpty()) {
             return "not";
@@ -299,7 +305,7 @@ final class UnsalvageableInventory {
         if (entry.get().unlogged()) {
             return "unlogged";
         }
-        return rows(TableChecksum.of(view.in(table.database()), entry.get()).rows());
+        return rows(TableChecksum.of(snapshot.in(table.database()), entry.get()).rows());
     }
 
     private static String rows(long number) {

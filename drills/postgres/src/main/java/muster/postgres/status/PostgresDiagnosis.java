@@ -58,12 +58,12 @@ final class PostgresDiagnosis {
             String first = system(answering.getFirst());
             findings.add(
                     PostgresFinding.Kind.DIFFERENT_CLUSTERS,
-                    "these are not one cluster; their system identifiers differ: "
+                    "these servers belong to different clusters; their system identifiers differ: "
                             + answering.stream()
                                     .map(server -> "%s has %s".formatted(server.name(), system(server)))
                                     .collect(Collectors.joining(", ")),
                     Suggestion.of(
-                            "ask one cluster at a time: muster status --servers %s",
+                            "query one cluster at a time: muster status --servers %s",
                             answering.stream()
                                     .filter(server -> system(server).equals(first))
                                     .map(server -> server.server().client().toString())
@@ -93,7 +93,7 @@ final class PostgresDiagnosis {
         } else {
             findings.add(
                     PostgresFinding.Kind.NO_PRIMARY,
-                    "%s; if %s cannot be started again, stop it for good and promote %s, which has the most WAL"
+                    "%s; if %s cannot be started again, stop it permanently and promote %s, which has the most WAL"
                             .formatted(message, names(silent), best.name()),
                     commands.start(silent.getFirst().server()));
         }
@@ -132,7 +132,7 @@ final class PostgresDiagnosis {
         Optional<TimelineHistory.Fork> fork = cluster.fork();
         findings.add(
                 PostgresFinding.Kind.SPLIT_BRAIN,
-                fork.map(at -> "%s both take writes since %s; past it, %s"
+                fork.map(at -> "%s both accept writes since %s; past it, %s"
                                 .formatted(
                                         who,
                                         at,
@@ -144,7 +144,7 @@ final class PostgresDiagnosis {
                                                                                 .written()
                                                                         - at.lsn())))
                                                 .collect(Collectors.joining(" and "))))
-                        .orElseGet(() -> "%s both take writes; their timeline histories show no fork".formatted(who)),
+                        .orElseGet(() -> "%s both accept writes; their timeline histories show no fork".formatted(who)),
                 commands.reconcile().orElseGet(() -> fence(primaries)));
         fork.ifPresent(at -> {
             checkRewind(primaries.getFirst(), primaries.getLast(), at);

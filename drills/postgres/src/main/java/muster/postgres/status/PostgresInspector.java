@@ -35,7 +35,7 @@ public final class PostgresInspector implements AutoCloseable {
     private final List<Member> members;
     private final PostgresAccess access;
     private final PostgresConnections connections;
-    private final RetentionSettings keeping;
+    private final RetentionSettings retention;
     private final OperatorCommands commands;
     private final ServerNames names;
     private final Map<Member, Connection> kept = new ConcurrentHashMap<>();
@@ -55,18 +55,18 @@ public final class PostgresInspector implements AutoCloseable {
     /**
      * @param endpoints the servers
      * @param access the credentials
-     * @param keeping settings that the servers do not report
+     * @param retention settings that the servers do not report
      * @param commands the commands that the status suggests
      */
     public PostgresInspector(
-            Endpoints endpoints, PostgresAccess access, RetentionSettings keeping, OperatorCommands commands) {
+            Endpoints endpoints, PostgresAccess access, RetentionSettings retention, OperatorCommands commands) {
         this.endpoints = endpoints;
         this.members = endpoints.members().stream().distinct().toList();
         this.access = access;
         this.connections = new PostgresConnections(access);
-        this.keeping = keeping;
+        this.retention = retention;
         this.commands = commands;
-        this.names = new ServerNames(members, keeping);
+        this.names = new ServerNames(members, retention);
     }
 
     /** A server's answer and its duration. */
@@ -145,7 +145,7 @@ public final class PostgresInspector implements AutoCloseable {
     /** Returns the addresses by which other servers know this one. */
     private List<InetAddress> addresses(Member member) {
         List<InetAddress> addresses = new ArrayList<>();
-        keeping.addresses().forEach((address, name) -> {
+        retention.addresses().forEach((address, name) -> {
             if (name.equals(member.name())) {
                 ClusterView.parse(address).ifPresent(addresses::add);
             }
@@ -176,7 +176,7 @@ public final class PostgresInspector implements AutoCloseable {
     private PostgresStatus describe(List<ServerReply> replies) {
         ClusterView cluster = new ClusterView(replies);
         List<PostgresFinding> findings = PostgresDiagnosis.of(cluster, access.user(), commands, wal);
-        PostgresStatusText sentences = new PostgresStatusText(cluster, findings, keeping.promoter());
+        PostgresStatusText statusText = new PostgresStatusText(cluster, findings, retention.promoter());
         List<ServerReply> primaries = cluster.primaries();
         StatusRows rows = new StatusRows(cluster);
         String version = replies.stream()
@@ -187,13 +187,13 @@ public final class PostgresInspector implements AutoCloseable {
         return new PostgresStatus(
                 endpoints.name(),
                 version.isEmpty() ? "unknown" : version,
-                sentences.summary(),
+                statusText.summary(),
                 primaries.size() == 1 ? primaries.getFirst().name() : null,
                 replies.stream().map(rows::row).toList(),
-                sentences.streams(),
-                sentences.commits(),
-                sentences.tolerates(),
-                sentences.fork().orElse(null),
+                statusText.streams(),
+                statusText.commits(),
+                statusText.tolerates(),
+                statusText.fork().orElse(null),
                 findings,
                 next(findings));
     }

@@ -60,8 +60,8 @@ final class PostgresStatusText {
 
     private String streamsElsewhere() {
         return notAsked() == 1
-                ? "streams to 1 server that was not asked"
-                : "streams to %d servers that were not asked".formatted(notAsked());
+                ? "streams to 1 server that was not queried"
+                : "streams to %d servers that were not queried".formatted(notAsked());
     }
 
     String streams() {
@@ -109,10 +109,10 @@ final class PostgresStatusText {
         ServerFacts facts = primary.requireFacts();
         ServerFacts.Commits commits = facts.commits();
         if (commits.level().equals("off")) {
-            return "at %s wait for nothing (synchronous_commit is off)".formatted(primary.name());
+            return "at %s do not wait (synchronous_commit is off)".formatted(primary.name());
         }
         if (!commits.synchronous()) {
-            return "at %s wait for its own disk alone (%s)"
+            return "at %s wait only for its local disk (%s)"
                     .formatted(
                             primary.name(),
                             commits.synchronousNames().isEmpty()
@@ -136,8 +136,8 @@ final class PostgresStatusText {
                 return "unknown: no primary could be checked";
             }
             return primaries.isEmpty()
-                    ? "nothing is served that a loss could stop: a standby must be promoted first"
-                    : "no loss at all: each primary has what no other server has";
+                    ? "not applicable: there is no primary; promote a standby first"
+                    : "no loss: each primary has data that no other server has";
         }
         String primary = primaries.getFirst().name();
         List<String> names = cluster.followers().stream().map(ServerReply::name).toList();
@@ -151,7 +151,7 @@ final class PostgresStatusText {
                 : "the loss of %s: %s promotes %s by itself".formatted(primary, promoter, standbys);
         List<String> waitedFor = facts.waitedFor();
         if (!facts.commits().synchronous() || waitedFor.isEmpty()) {
-            return promoted + "; commits do not wait for a standby, so what it lacks then is lost";
+            return promoted + "; commits do not wait for a standby, so a failover can lose the latest commits";
         }
         if (!promoter.isEmpty()) {
             // The promoter selects the standby by its own rules. Patroni selects one that commits wait for.
@@ -176,7 +176,7 @@ final class PostgresStatusText {
                                 server -> !server.answers() && server.contact().up());
         return hidden
                 ? "unknown: not every server could be checked"
-                : "no loss: %s is alone, and what it has is nowhere else".formatted(primary.name());
+                : "no loss: %s is the only server, and its data has no replica".formatted(primary.name());
     }
 
     Optional<String> fork() {

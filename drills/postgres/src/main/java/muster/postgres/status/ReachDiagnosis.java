@@ -42,7 +42,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                                 "%s runs, because %s streams to it, but does not answer this machine: %s"
                                         .formatted(name, other, failure.message()),
                                 Suggestion.of(
-                                        "let its listen_addresses and the firewall admit this machine to port %d",
+                                        "check that listen_addresses and the firewall allow this machine on port %d",
                                         reply.server().client().getPort())),
                         () -> findings.add(
                                 PostgresFinding.Kind.SERVER_DOWN,
@@ -58,7 +58,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             case LOGIN_REFUSED ->
                 add(
                         PostgresFinding.Kind.LOGIN_REFUSED,
-                        "%s runs%s, but our login fails: %s"
+                        "%s runs%s, but the login fails: %s"
                                 .formatted(
                                         name,
                                         sender.map(other -> " and streams from " + other)
@@ -68,7 +68,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             case POOLER ->
                 add(
                         PostgresFinding.Kind.POOLER,
-                        "%s is a connection pooler, not a PostgreSQL server; ask the servers behind it instead (%s)"
+                        "%s is a connection pooler, not a PostgreSQL server; query the servers behind it instead (%s)"
                                 .formatted(name, failure.message()),
                         failure);
         }
@@ -141,7 +141,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
         ServerReply target = cluster.primaries().stream().findFirst().orElse(servers.getFirst());
         findings.add(
                 PostgresFinding.Kind.NOT_ASKED,
-                "role %s is not a member of pg_monitor: %s show it no streams"
+                "role %s is not a member of pg_monitor: %s hide their replication status from it"
                         .formatted(role, servers.stream().map(ServerReply::name).collect(Collectors.joining(", "))),
                 commands.sql(
                         target.server(),
@@ -170,13 +170,13 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             if (primary.isEmpty() && cluster.primaries().isEmpty()) {
                 findings.add(
                         PostgresFinding.Kind.NOT_ASKED,
-                        "%s streams from %s, which was not asked".formatted(standby.name(), stream.sender()),
+                        "%s streams from %s, which was not queried".formatted(standby.name(), stream.sender()),
                         all);
             } else if (primary.isPresent()
                     && stream.timeline() > primary.get().requireFacts().timeline()) {
                 findings.add(
                         PostgresFinding.Kind.SPLIT_BRAIN,
-                        "%s takes writes on timeline %d, but %s streams the newer timeline %d from %s, which was not asked"
+                        "%s accepts writes on timeline %d, but %s streams the newer timeline %d from %s, which was not queried"
                                 .formatted(
                                         primary.get().name(),
                                         primary.get().requireFacts().timeline(),

@@ -98,7 +98,7 @@ record ServerFailure(
             return commands.sql(server, ANY_SUPERUSER, List.of(AdminSql.allowReplication(role)));
         }
         if (text.contains("pg_hba.conf")) {
-            return Suggestion.of("let its pg_hba.conf admit role %s from this machine, then reload it", role);
+            return Suggestion.of("allow role %s from this machine in its pg_hba.conf, then reload it", role);
         }
         return text.contains("assword")
                 ? PostgresOutcomes.remedy(error, "give the role's password in PGPASSWORD or ~/.pgpass")

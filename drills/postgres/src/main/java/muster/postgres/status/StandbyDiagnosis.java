@@ -42,7 +42,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                 && stream.timeline() < primary.get().requireFacts().timeline()) {
             findings.add(
                     PostgresFinding.Kind.ZOMBIE_STANDBY,
-                    "%s streams timeline %d from %s, and the primary %s is on %d: what it serves is another branch"
+                    "%s streams timeline %d from %s, and the primary %s is on %d: it serves diverged data"
                             .formatted(
                                     standby.name(),
                                     stream.timeline(),
@@ -58,7 +58,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         RejoinPlan rejoin = RejoinPlan.of(standby, primary, fork, wal);
         findings.add(
                 PostgresFinding.Kind.DIVERGED_STANDBY,
-                "%s has %s of WAL past %s, which the primary %s does not have: it serves another branch, and follows only after %s"
+                "%s has %s of WAL past %s, which the primary %s does not have: it serves diverged data, and can follow only after %s"
                         .formatted(
                                 standby.name(),
                                 ByteSize.describe(facts.written() - fork.lsn()),

@@ -46,7 +46,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
 
     private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
 
-    private final DivergedHistory branch = new DivergedHistory();
+    private final DivergedHistory diverged = new DivergedHistory();
     private final TimelineHistory ancestry;
     private final int segmentBytes;
     private final int statisticsBytes;
@@ -73,16 +73,16 @@ public final class DivergedHistoryReader implements AutoCloseable {
      * @throws muster.engine.history.ClusterException if the WAL is damaged
      */
     public DivergedHistory read(WalFiles files, long until) throws SQLException, MissingWalException {
-        if (branch.end() < until) {
+        if (diverged.end() < until) {
             new WalReader(files, ancestry, segmentBytes).read(taken, until, this::take);
-            branch.readTo(until);
+            diverged.readTo(until);
         }
-        return branch;
+        return diverged;
     }
 
     @Override
     public void close() {
-        branch.close();
+        diverged.close();
     }
 
     private void take(WalRecord record) {
@@ -102,7 +102,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
             default -> {
                 // Records of indexes, locks and checkpoints write no rows. Those of extensions may.
                 if (record.manager() == WalRecord.GENERIC || record.manager() >= WalRecord.FIRST_CUSTOM) {
-                    branch.changedByExtension(record.xid());
+                    diverged.changedByExtension(record.xid());
                 }
             }
         }
@@ -111,17 +111,17 @@ public final class DivergedHistoryReader implements AutoCloseable {
     /** Parses a record of type {@code xl_logical_message} from {@code replication/message.h}. */
     private void message(WalRecord record) {
         boolean transactional = record.main().get(MESSAGE_TRANSACTIONAL_AT) != 0;
-        branch.message(transactional ? record.xid() : 0, record.main().getLong(MESSAGE_BYTES_AT));
+        diverged.message(transactional ? record.xid() : 0, record.main().getLong(MESSAGE_BYTES_AT));
     }
 
     private void heap(WalRecord record) {
         ByteBuffer main = record.main();
         switch (record.info() & WalRecord.OPERATION) {
-            case INSERT -> branch.inserted(tuple(record, 0, line(main, 0)), record.xid());
-            case DELETE -> branch.deleted(tuple(record, 0, line(main, 4)), record.xid());
+            case INSERT -> diverged.inserted(tuple(record, 0, line(main, 0)), record.xid());
+            case DELETE -> diverged.deleted(tuple(record, 0, line(main, 4)), record.xid());
             case UPDATE, HOT_UPDATE -> {
                 int old = record.blocks().size() > 1 ? 1 : 0;
-                branch.updated(tuple(record, old, line(main, 4)), tuple(record, 0, line(main, 12)), record.xid());
+                diverged.updated(tuple(record, old, line(main, 4)), tuple(record, 0, line(main, 12)), record.xid());
             }
             default -> {
                 // Row locks and non-transactional changes.
@@ -134,7 +134,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
         int count = Short.toUnsignedInt(main.getShort(2));
         boolean numbered = (record.info() & NEW_PAGE) == 0;
         for (int i = 0; i < count; i++) {
-            branch.inserted(tuple(record, 0, numbered ? line(main, 4 + 2 * i) : i + 1), record.xid());
+            diverged.inserted(tuple(record, 0, numbered ? line(main, 4 + 2 * i) : i + 1), record.xid());
         }
     }
 
@@ -154,8 +154,8 @@ public final class DivergedHistoryReader implements AutoCloseable {
                 CommitBody body = body(record);
                 committed(record, body.prepared(), body);
             }
-            case PREPARE -> branch.prepared(prepared(record));
-            case ROLLBACK_PREPARED -> branch.rolledBack(body(record).prepared());
+            case PREPARE -> diverged.prepared(prepared(record));
+            case ROLLBACK_PREPARED -> diverged.rolledBack(body(record).prepared());
             default -> {
                 // A rollback leaves no rows. A commit record repeats the assignments of its subtransactions.
             }
@@ -177,7 +177,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
                 record.xid(),
                 record.start(),
                 time(main.getLong(PREPARED_TIME_AT)),
-                branch.rows(xids),
+                diverged.rows(xids),
                 new String(name, StandardCharsets.UTF_8));
     }
 
@@ -194,9 +194,9 @@ public final class DivergedHistoryReader implements AutoCloseable {
             return;
         }
         Commit commit = new Commit(xid, record.start(), time(record.main().getLong(0)));
-        branch.countTransaction();
-        branch.committed(xid, commit);
-        body.subtransactions().forEach(sub -> branch.committed(sub, commit));
+        diverged.countTransaction();
+        diverged.committed(xid, commit);
+        body.subtransactions().forEach(sub -> diverged.committed(sub, commit));
     }
 
     /**

@@ -65,9 +65,9 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
 
     /** Returns the timeline to which an LSN belongs. */
     public int at(long lsn) {
-        for (TimelineSwitch turn : turns) {
-            if (Long.compareUnsigned(lsn, turn.end()) < 0) {
-                return turn.timeline();
+        for (TimelineSwitch timelineSwitch : turns) {
+            if (Long.compareUnsigned(lsn, timelineSwitch.end()) < 0) {
+                return timelineSwitch.timeline();
             }
         }
         return timeline;
@@ -112,9 +112,9 @@ public record TimelineHistory(int timeline, List<TimelineSwitch> turns) {
     private List<LsnRange> stretches() {
         List<LsnRange> stretches = new ArrayList<>();
         long begin = 0;
-        for (TimelineSwitch turn : turns) {
-            stretches.add(new LsnRange(turn.timeline(), begin, turn.end()));
-            begin = turn.end();
+        for (TimelineSwitch timelineSwitch : turns) {
+            stretches.add(new LsnRange(timelineSwitch.timeline(), begin, timelineSwitch.end()));
+            begin = timelineSwitch.end();
         }
         stretches.add(new LsnRange(timeline, begin, -1));
         return stretches;

@@ -39,7 +39,7 @@ class PasswordTest {
                 PostgresStatus status = inspector.inspect(LIMIT);
                 assertThat(status.refused()).isTrue();
                 assertThat(status.toString())
-                        .contains("db runs, but our login fails: it asks for the password in clear text")
+                        .contains("db runs, but the login fails: it requests the password in clear text")
                         .doesNotContain(SECRET);
                 assertThat(status.next()).singleElement().asString().contains("scram-sha-256", "verify-full");
             }
@@ -74,7 +74,7 @@ class PasswordTest {
                                 .open(address, PostgresConnections.Purpose.POLL, LIMIT)
                                 .close())
                         .as(mode)
-                        .hasMessageContaining("did not prove who it is");
+                        .hasMessageContaining("its identity is not verified");
             }
         }
     }

@@ -122,7 +122,7 @@ class ReconciliationTest {
             StandbyVerification verification = reconciliation(pair).run(journal);
 
             assertThat(journal.done(ReconcileStep.RETURN).orElseThrow())
-                    .contains("changes of hint bits are in the log (p1: wal_log_hints is off, data checksums are off)")
+                    .contains("hint bit changes are WAL-logged (p1: wal_log_hints is off, data checksums are off)")
                     .contains("pg_basebackup copied it again");
             assertThat(verification.holds()).as(verification.toString()).isTrue();
         }

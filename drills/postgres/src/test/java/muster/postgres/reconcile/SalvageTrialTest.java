@@ -38,7 +38,7 @@ class SalvageTrialTest {
                 ReconciliationTest.reconciliation(pair, _ -> {}).run(journal);
 
                 assertThat(journal.done(ReconcileStep.TRY).orElseThrow())
-                        .endsWith("every row arrived; 2 rows that are impossible there are in conflicts.sql");
+                        .endsWith("without errors; 2 rows that cannot be applied there are in conflicts.sql");
                 assertThat(journal.tried()).isTrue();
                 SalvageReport report = journal.salvage().orElseThrow();
                 SalvageFolder.check(report);
@@ -47,7 +47,7 @@ class SalvageTrialTest {
                         .contains(
                                 "-- new row for relation \"load\" violates check constraint", "too\nmuch", "-- insert");
                 assertThat(Files.readString(folder.resolve("salvage.sql")))
-                        .contains("-- Tried at ")
+                        .contains("-- Tested at ")
                         .doesNotContain("too\nmuch", SalvageTrial.NOT_TRIED);
                 assertThat(pair.second().ask("SELECT id FROM load")).containsExactly("1");
 
@@ -75,7 +75,7 @@ class SalvageTrialTest {
 
             assertThat(StepJournal.untried(state, "another")).isEmpty();
             try (StepJournal journal = StepJournal.untried(state, "").orElseThrow()) {
-                assertThat(reconciliation.tryAgain(journal)).contains("every row arrived");
+                assertThat(reconciliation.tryAgain(journal)).contains("without errors");
                 assertThat(journal.tried()).isTrue();
             }
             assertThat(StepJournal.untried(state, "")).isEmpty();

@@ -121,8 +121,8 @@ class ForeignClusterTest {
     @Test
     void standbysThatWereNotAsked_areNotMissing() {
         await(typed("p1"), status -> {
-            assertThat(status.summary()).isEqualTo("healthy, streams to 2 servers that were not asked");
-            assertThat(status.tolerates()).doesNotContain("nowhere else").contains("2 servers that were not asked");
+            assertThat(status.summary()).isEqualTo("healthy, streams to 2 servers that were not queried");
+            assertThat(status.tolerates()).doesNotContain("nowhere else").contains("2 servers that were not queried");
             assertThat(status.exit()).isZero();
         });
         await(typed("p2"), status -> {
@@ -146,7 +146,7 @@ class ForeignClusterTest {
             requireOnly(
                     status,
                     PostgresFinding.Kind.LOGIN_REFUSED,
-                    "%s runs and streams from %s, but our login fails".formatted(name("p2"), name("p1")));
+                    "%s runs and streams from %s, but the login fails".formatted(name("p2"), name("p1")));
             assertThat(status.summary()).isEqualTo("healthy, but not all checked, 2 of 2 standbys follow");
             assertThat(status.next()).singleElement().asString().contains("pg_hba.conf", "watcher");
             assertThat(status.exit()).isEqualTo(2);

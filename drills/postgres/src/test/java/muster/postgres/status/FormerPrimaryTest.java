@@ -119,7 +119,7 @@ class FormerPrimaryTest {
             Path configuration = servers.data("p1").resolveSibling("own.conf");
             Files.copy(servers.data("p1").resolve("postgresql.conf"), configuration);
 
-            String step = rejoin(servers, "follows only after pg_rewind");
+            String step = rejoin(servers, "can follow only after pg_rewind");
 
             PostgresServers.shell(command(step));
             requireFollows(servers, configuration);

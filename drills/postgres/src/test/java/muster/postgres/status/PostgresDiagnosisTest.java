@@ -125,7 +125,7 @@ class PostgresDiagnosisTest {
                 diagnose(new ForkWal.Unknown("not allowed"), primary, standby).getFirst();
 
         assertThat(removed.message())
-                .endsWith("follows only after a new copy of the data, not pg_rewind: 10.0.0.2:5432 has removed"
+                .endsWith("can follow only after a new copy of the data, not pg_rewind: 10.0.0.2:5432 has removed"
                         + " its WAL since the last checkpoint before the fork");
         assertThat(removed.next()).isEqualTo(copy);
         assertThat(diagnose(forgetful, standby).getFirst().next()).isEqualTo(copy);

@@ -74,7 +74,8 @@ final class PostgresInspectorTest {
             try (PostgresInspector blind = new PostgresInspector(endpoints, new PostgresAccess("stranger", null))) {
                 await(blind, status -> {
                     assertThat(describe(status, PostgresFinding.Kind.NOT_ASKED))
-                            .isEqualTo("role stranger is not a member of pg_monitor: p1, p2 show it no streams");
+                            .isEqualTo(
+                                    "role stranger is not a member of pg_monitor: p1, p2 hide their replication status from it");
                     assertThat(status.next())
                             .containsExactly("psql %s -c 'GRANT pg_monitor TO stranger'"
                                     .formatted(servers.member("p1")
@@ -89,7 +90,7 @@ final class PostgresInspectorTest {
             await(inspector, status -> {
                 assertThat(kinds(status)).containsExactly(PostgresFinding.Kind.SERVER_DOWN);
                 assertThat(status.exit()).isOne();
-                assertThat(status.tolerates()).contains("p1 is alone");
+                assertThat(status.tolerates()).contains("p1 is the only server");
                 assertThat(status.next()).containsExactly("muster heal");
             });
 
@@ -110,7 +111,7 @@ final class PostgresInspectorTest {
                 assertThat(status.summary()).isEqualTo("SPLIT BRAIN");
                 assertThat(status.fork()).startsWith("timeline 2 left timeline 1 at 0/");
                 assertThat(describe(status, PostgresFinding.Kind.SPLIT_BRAIN))
-                        .contains("p1 on timeline 1 and p2 on timeline 2 both take writes since 0/");
+                        .contains("p1 on timeline 1 and p2 on timeline 2 both accept writes since 0/");
                 assertThat(status.servers())
                         .allSatisfy(row -> assertThat(row.pastForkBytes()).isPositive());
                 assertThat(status.next()).containsExactly("muster reconcile");
@@ -193,7 +194,7 @@ final class PostgresInspectorTest {
             try (PostgresInspector wrong = new PostgresInspector(endpoints, new PostgresAccess("watcher", "wrong"))) {
                 await(wrong, status -> {
                     assertThat(describe(status, PostgresFinding.Kind.LOGIN_REFUSED))
-                            .startsWith("p1 runs, but our login fails: ")
+                            .startsWith("p1 runs, but the login fails: ")
                             .contains("password authentication failed");
                     assertThat(status.next()).singleElement().asString().contains("PGPASSWORD");
                     assertThat(status.refused()).isTrue();

@@ -39,7 +39,7 @@ class ReachabilityTest {
                     53300 | number of requested standby connections exceeds max_wal_senders (currently 0) | FULL   | raise max_wal_senders
                     28P01 | password authentication failed for user "ann"                          | LOGIN_REFUSED | PGPASSWORD
                     28000 | role "ann" does not exist                                              | LOGIN_REFUSED | PGUSER
-                    28000 | no pg_hba.conf entry for host "10.0.0.9", user "ann", database "app", no encryption | LOGIN_REFUSED | pg_hba.conf admit role ann
+                    28000 | no pg_hba.conf entry for host "10.0.0.9", user "ann", database "app", no encryption | LOGIN_REFUSED | allow role ann
                     42501 | must be superuser or replication role to start walsender               | LOGIN_REFUSED | ALTER ROLE ann REPLICATION
                     3D000 | database "app" does not exist                                          | LOGIN_REFUSED | /postgres
                     XX000 | could not read block 7                                                 | FAILS         | tail""")

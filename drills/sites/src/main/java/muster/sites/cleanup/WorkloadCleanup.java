@@ -32,9 +32,9 @@ public final class WorkloadCleanup {
 
     /** Describes the remaining test data, one line for each run. */
     public List<String> listed() {
-        List<WorkloadRecord> left = WorkloadRecord.in(context.state());
-        left.forEach(WorkloadRecord::close);
-        return left.stream()
+        List<WorkloadRecord> workloadRecord = WorkloadRecord.in(context.state());
+        workloadRecord.forEach(WorkloadRecord::close);
+        return workloadRecord.stream()
                 .map(WorkloadRecord::note)
                 .map(WorkloadCleanup::describe)
                 .toList();
@@ -43,16 +43,16 @@ public final class WorkloadCleanup {
     /** Deletes the remaining test data; that of a running lab only from inside its network. Returns false if a deletion failed. */
     public boolean remove() throws InterruptedException {
         boolean clean = true;
-        for (WorkloadRecord left : WorkloadRecord.in(context.state())) {
-            try (left) {
-                if (inRunningLab(left.note()) && !context.insideLab()) {
+        for (WorkloadRecord workloadRecord : WorkloadRecord.in(context.state())) {
+            try (workloadRecord) {
+                if (inRunningLab(workloadRecord.note()) && !context.insideLab()) {
                     continue;
                 }
-                output.accept(removed(left));
-                left.forget();
+                output.accept(removed(workloadRecord));
+                workloadRecord.forget();
             } catch (UserException | ClusterException e) {
                 clean = false;
-                output.accept("NOT REMOVED: %s: %s".formatted(describe(left.note()), e.getMessage()));
+                output.accept("NOT REMOVED: %s: %s".formatted(describe(workloadRecord.note()), e.getMessage()));
                 String next = e instanceof UserException operator ? operator.remedy() : "muster heal";
                 output.accept("This data is harmless. To delete it once the store answers: " + next);
             }
@@ -60,68 +60,70 @@ public final class WorkloadCleanup {
         return clean;
     }
 
-    private String removed(WorkloadRecord left) throws InterruptedException {
-        WorkloadRecord.KeyLocation note = left.note();
-        Optional<OpenCluster> there = cluster(note);
+    private String removed(WorkloadRecord workloadRecord) throws InterruptedException {
+        WorkloadRecord.KeyLocation location = workloadRecord.note();
+        Optional<OpenCluster> there = cluster(location);
         if (there.isEmpty()) {
-            return "closed: %s; its lab no longer exists".formatted(describe(note));
+            return "closed: %s; its lab no longer exists".formatted(describe(location));
         }
         try (OpenCluster cluster = there.get()) {
-            if (!cluster.site().instanceId().equals(note.instanceId())) {
+            if (!cluster.site().instanceId().equals(location.instanceId())) {
                 throw new UserException(
-                        ErrorMessage.of("another-cluster", "site %s now points to a different cluster", note.site()),
+                        ErrorMessage.of(
+                                "another-cluster", "site %s now points to a different cluster", location.site()),
                         Suggestion.of(
-                                "if the earlier cluster no longer exists: muster site remove %s --gone", note.site()));
+                                "if the earlier cluster no longer exists: muster site remove %s --gone",
+                                location.site()));
             }
-            Store.Removal removal = cluster.store().remove(note.run(), LIMIT);
+            Store.Removal removal = cluster.store().remove(location.run(), LIMIT);
             if (removal.left() > 0) {
                 throw new ClusterException(ErrorMessage.of(
                         "test-data-left", "%d of %d keys are not deleted", removal.left(), removal.keys()));
             }
-            return "removed: %s: %d keys deleted, none left".formatted(describe(note), removal.keys());
+            return "removed: %s: %d keys deleted, none left".formatted(describe(location), removal.keys());
         }
     }
 
     /** Opens the site and store of a record; empty if it was a lab that no longer exists. */
-    private Optional<OpenCluster> cluster(WorkloadRecord.KeyLocation note) throws InterruptedException {
-        if (SiteContext.K3S_LAB.equals(note.site())) {
-            return k3s(note);
+    private Optional<OpenCluster> cluster(WorkloadRecord.KeyLocation location) throws InterruptedException {
+        if (SiteContext.K3S_LAB.equals(location.site())) {
+            return k3s(location);
         }
-        if (!note.site().equals("lab")) {
-            return Optional.of(added(note));
+        if (!location.site().equals("lab")) {
+            return Optional.of(added(location));
         }
-        return inRunningLab(note) ? Optional.of(context.cluster(note.store())) : Optional.empty();
+        return inRunningLab(location) ? Optional.of(context.cluster(location.store())) : Optional.empty();
     }
 
-    private boolean inRunningLab(WorkloadRecord.KeyLocation note) {
-        return note.site().equals("lab")
+    private boolean inRunningLab(WorkloadRecord.KeyLocation location) {
+        return location.site().equals("lab")
                 && context.lab()
                         .filter(lab ->
-                                new LabSite(lab, note.store()).instanceId().equals(note.instanceId()))
+                                new LabSite(lab, location.store()).instanceId().equals(location.instanceId()))
                         .isPresent();
     }
 
-    private Optional<OpenCluster> k3s(WorkloadRecord.KeyLocation note) throws InterruptedException {
-        if (context.isRemovedK3sLab(note.site())) {
+    private Optional<OpenCluster> k3s(WorkloadRecord.KeyLocation location) throws InterruptedException {
+        if (context.isRemovedK3sLab(location.site())) {
             return Optional.empty();
         }
-        OpenCluster cluster = added(note);
-        if (cluster.site().instanceId().equals(note.instanceId())) {
+        OpenCluster cluster = added(location);
+        if (cluster.site().instanceId().equals(location.instanceId())) {
             return Optional.of(cluster);
         }
         cluster.close();
         return Optional.empty();
     }
 
-    private OpenCluster added(WorkloadRecord.KeyLocation note) throws InterruptedException {
-        String part = note.part();
+    private OpenCluster added(WorkloadRecord.KeyLocation location) throws InterruptedException {
+        String part = location.part();
         PodSet pods = part == null ? PodSet.USUAL : PodSet.of(part);
-        return RegisteredSite.of(context, note.site(), pods).open(note.store());
+        return RegisteredSite.of(context, location.site(), pods).open(location.store());
     }
 
     /** Describes the test data and its location. */
-    static String describe(WorkloadRecord.KeyLocation note) {
-        String part = note.part() == null ? "" : ", " + note.part();
-        return "test data of %s in %s of %s%s".formatted(note.run(), note.store(), note.site(), part);
+    static String describe(WorkloadRecord.KeyLocation location) {
+        String part = location.part() == null ? "" : ", " + location.part();
+        return "test data of %s in %s of %s%s".formatted(location.run(), location.store(), location.site(), part);
     }
 }

@@ -78,9 +78,9 @@ public final class HostDoctor {
             findings.add(HostChecks.closed(host, String.valueOf(e.getMessage())));
             return;
         }
-        units.surveys().forEach((HostStatusCollector.HostUnit place, HostSurvey survey) -> {
-            if (place.host().equals(host)) {
-                findings.add(HostChecks.unit(host, place.unit(), survey));
+        units.surveys().forEach((HostStatusCollector.HostUnit hostUnit, HostSurvey survey) -> {
+            if (hostUnit.host().equals(host)) {
+                findings.add(HostChecks.unit(host, hostUnit.unit(), survey));
             }
         });
     }

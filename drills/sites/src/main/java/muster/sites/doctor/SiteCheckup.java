@@ -38,8 +38,8 @@ public final class SiteCheckup {
 
     public List<SiteFinding> findings() throws InterruptedException {
         try (SiteStatusCollector collector = new SiteStatusCollector(context, cluster)) {
-            SiteStatusCollector.CollectedStatus seen = collector.seen();
-            SiteSnapshot snapshot = seen.snapshot();
+            SiteStatusCollector.CollectedStatus collected = collector.seen();
+            SiteSnapshot snapshot = collected.snapshot();
             NodeAccess access = collector.nodeAccess();
             Map<String, NodeCheckup> checkups = new LinkedHashMap<>();
             Map<String, String> closed = new LinkedHashMap<>(snapshot.closed());
@@ -53,8 +53,8 @@ public final class SiteCheckup {
             SiteExamination examined = new SiteExamination(
                     snapshot,
                     access == null ? null : access.id(),
-                    seen.etcd(),
-                    seen.listed(),
+                    collected.etcd(),
+                    collected.listed(),
                     checkups,
                     closed,
                     granted,

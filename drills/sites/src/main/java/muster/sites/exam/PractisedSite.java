@@ -163,9 +163,9 @@ public final class PractisedSite implements PracticeCluster, AutoCloseable {
         if (open.status().states().size() == open.site().members().size() && open.site() instanceof PodSite site) {
             return podProblem(open, site);
         }
-        PodCluster.ConnectedSite reached = new SiteCluster(context, K3sCluster.of(entry), PodSet.USUAL).pods();
-        try (OpenCluster found = reached.cluster()) {
-            return podProblem(found, reached.site());
+        PodCluster.ConnectedSite connected = new SiteCluster(context, K3sCluster.of(entry), PodSet.USUAL).pods();
+        try (OpenCluster found = connected.cluster()) {
+            return podProblem(found, connected.site());
         }
     }
 

@@ -166,7 +166,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
                 return Optional.of(new UserException(
                         ErrorMessage.of(
                                 "login-rejected",
-                                "%s does not let %s in as %s: %s",
+                                "%s rejects the login of %s as %s: %s",
                                 primary.name(),
                                 server.name(),
                                 role,
@@ -179,7 +179,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             return Optional.of(new UserException(
                     ErrorMessage.of(
                             "login-rejected",
-                            "%s does not let %s in as %s for %s: no line in its pg_hba.conf allows it",
+                            "%s rejects the login of %s as %s for %s: no line in its pg_hba.conf allows it",
                             primary.name(),
                             server.name(),
                             role,

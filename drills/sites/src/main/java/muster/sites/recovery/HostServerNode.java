@@ -263,10 +263,10 @@ final class HostServerNode implements LosingNode {
             if (!strays(other) && script.recorded(other, "kept").isEmpty()) {
                 return StandbyState.ask(other, access).isPresent()
                         ? "%s follows %s".formatted(other.name(), winner.name())
-                        : "%s does not answer and was left as it is".formatted(other.name());
+                        : "%s does not answer and was not changed".formatted(other.name());
             }
         } catch (ClusterException e) {
-            return "%s cannot be reached and was left as it is: %s".formatted(other.name(), e.getMessage());
+            return "%s cannot be reached and was not changed: %s".formatted(other.name(), e.getMessage());
         }
         check(other);
         script.done(other, "end");

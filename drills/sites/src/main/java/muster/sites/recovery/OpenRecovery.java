@@ -24,8 +24,8 @@ public final class OpenRecovery {
     }
 
     /** Returns the command that continues a recovery. */
-    public static ShellCommand command(RecoveryEntry.Started begun) {
-        return UnregisteredCluster.command(begun);
+    public static ShellCommand command(RecoveryEntry.Started startEntry) {
+        return UnregisteredCluster.command(startEntry);
     }
 
     /**
@@ -33,14 +33,14 @@ public final class OpenRecovery {
      * is complete, or if it is that of a registered site.
      */
     public static Optional<Site> servers(SiteContext context, String name) {
-        return find(context, name).flatMap(begun -> UnregisteredCluster.site(context, begun));
+        return find(context, name).flatMap(startEntry -> UnregisteredCluster.site(context, startEntry));
     }
 
     /** Describes all incomplete recoveries, two lines for each. */
     public static Stream<String> describe(SiteContext context) {
         return all(context).stream()
-                .map(begun ->
-                        "NOT RECOVERED: %s is incomplete%nTo continue: %s".formatted(describe(begun), command(begun)));
+                .map(startEntry -> "NOT RECOVERED: %s is incomplete%nTo continue: %s"
+                        .formatted(describe(startEntry), command(startEntry)));
     }
 
     /** Describes the incomplete recovery of a site; empty if there is none. */
@@ -64,8 +64,8 @@ public final class OpenRecovery {
      * @throws UserException if it is incomplete
      */
     public static void refuse(SiteContext context, String site) {
-        find(context, site).ifPresent(begun -> {
-            throw refusal(List.of(begun));
+        find(context, site).ifPresent(startEntry -> {
+            throw refusal(List.of(startEntry));
         });
     }
 
@@ -82,18 +82,20 @@ public final class OpenRecovery {
                         String.join(
                                 "\n",
                                 open.stream()
-                                        .map(begun -> describe(begun) + " is incomplete"
-                                                + (open.size() == 1 ? "" : ": " + command(begun)))
+                                        .map(startEntry -> describe(startEntry) + " is incomplete"
+                                                + (open.size() == 1 ? "" : ": " + command(startEntry)))
                                         .toList())),
                 Suggestion.of("%s", command(open.getFirst())),
                 null);
     }
 
     private static Optional<RecoveryEntry.Started> find(SiteContext context, String site) {
-        return all(context).stream().filter(begun -> begun.site().equals(site)).findFirst();
+        return all(context).stream()
+                .filter(startEntry -> startEntry.site().equals(site))
+                .findFirst();
     }
 
-    private static String describe(RecoveryEntry.Started begun) {
-        return "the recovery of etcd on %s from %s".formatted(begun.site(), begun.survivor());
+    private static String describe(RecoveryEntry.Started startEntry) {
+        return "the recovery of etcd on %s from %s".formatted(startEntry.site(), startEntry.survivor());
     }
 }

@@ -67,13 +67,13 @@ final class ReconciledHosts {
             SiteContext context,
             ServerSite.Identity identity,
             SshAccess access,
-            ServerFinder places,
+            ServerFinder finder,
             ShellCommand command)
             throws InterruptedException {
         boolean opened = false;
         try {
             HostEndpoints hostEndpoints = new HostEndpoints(access);
-            List<PlainHosts.Server> found = hostEndpoints.found(places.find());
+            List<PlainHosts.Server> found = hostEndpoints.found(finder.find());
             List<Member> members = hostEndpoints.members(found, _ -> true);
             Map<Member, PlainHosts.Server> hosts = new LinkedHashMap<>();
             List<PostgresHost> servers = new ArrayList<>();

@@ -90,11 +90,11 @@ public record ReconciledServers(
         if (changes) {
             new SiteFaultPolicy(entry, ZonedDateTime::now).requireAnything();
         }
-        PodCluster.ConnectedSite reached = new SiteCluster(context, K3sCluster.of(entry), set).pods();
-        PodSite site = reached.site();
+        PodCluster.ConnectedSite connected = new SiteCluster(context, K3sCluster.of(entry), set).pods();
+        PodSite site = connected.site();
         return new ReconciledServers(
                 site,
-                reached.access(),
+                connected.access(),
                 site::serverCommand,
                 (member, terminal, verb, arguments) -> kubectl(entry, set, terminal, member, verb, arguments),
                 command(name, set),

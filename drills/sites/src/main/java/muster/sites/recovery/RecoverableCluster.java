@@ -57,14 +57,14 @@ public abstract sealed class RecoverableCluster permits RecoverableSite, Unregis
     public abstract ServerDiscovery.DiscoveredCluster servers(NodeAccess access) throws InterruptedException;
 
     /** Returns what the journal records about the access to a cluster that is not a site; null for a site. */
-    public abstract RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster found);
+    public abstract RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster discovered);
 
     /**
      * Requires that an unfinished recovery is one of this cluster.
      *
      * @throws UserException if the servers' names belong to other machines now
      */
-    public abstract void requireSame(RecoveryEntry.Started begun, NodeAccess access) throws InterruptedException;
+    public abstract void requireSame(RecoveryEntry.Started startEntry, NodeAccess access) throws InterruptedException;
 
     /** Returns an id that is the same in every process that recovers this cluster. */
     abstract String id();

@@ -45,7 +45,7 @@ public final class RecoverableSite extends RecoverableCluster {
             throw new UserException(
                     ErrorMessage.of(
                             "no-node-access",
-                            "the nodes of %s are not reachable without the Kubernetes API, which needs etcd quorum",
+                            "the nodes of %s are unreachable without the Kubernetes API, which needs etcd quorum",
                             cluster.name()),
                     UnregisteredCluster.suggestion(context().registry().nodes(cluster.name()).stream()
                             .filter(KnownNode::server)
@@ -88,13 +88,13 @@ public final class RecoverableSite extends RecoverableCluster {
     }
 
     @Override
-    public RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster found) {
+    public RecoveryEntry.@Nullable SshCluster ssh(ServerDiscovery.DiscoveredCluster discovered) {
         return null;
     }
 
     /** The access to a site's nodes checks their identity itself. */
     @Override
-    public void requireSame(RecoveryEntry.Started begun, NodeAccess access) {}
+    public void requireSame(RecoveryEntry.Started startEntry, NodeAccess access) {}
 
     @Override
     String id() {

@@ -68,22 +68,22 @@ public final class UnregisteredCluster extends RecoverableCluster {
     }
 
     /** Returns the servers of a recovery, to release its lock; empty if its cluster is a site. */
-    static Optional<Site> site(SiteContext context, RecoveryEntry.Started begun) {
-        RecoveryEntry.SshCluster ssh = begun.ssh();
+    static Optional<Site> site(SiteContext context, RecoveryEntry.Started startEntry) {
+        RecoveryEntry.SshCluster ssh = startEntry.ssh();
         if (ssh == null) {
             return Optional.empty();
         }
         UnregisteredCluster cluster = new UnregisteredCluster(
-                context, List.of(begun.site().split(SEPARATOR)), Set.of(), Path.of(ssh.configuration()));
-        return Optional.of(cluster.lockable(begun.servers(), cluster.nodeAccess()));
+                context, List.of(startEntry.site().split(SEPARATOR)), Set.of(), Path.of(ssh.configuration()));
+        return Optional.of(cluster.lockable(startEntry.servers(), cluster.nodeAccess()));
     }
 
     /** Returns the command that continues a recovery, whether its cluster is a site or not. */
-    static ShellCommand command(RecoveryEntry.Started begun) {
-        RecoveryEntry.SshCluster ssh = begun.ssh();
+    static ShellCommand command(RecoveryEntry.Started startEntry) {
+        RecoveryEntry.SshCluster ssh = startEntry.ssh();
         return ssh == null
-                ? ShellCommand.of("muster", "recover", "etcd", "--site", begun.site())
-                : command(begun.site(), ssh.configuration());
+                ? ShellCommand.of("muster", "recover", "etcd", "--site", startEntry.site())
+                : command(startEntry.site(), ssh.configuration());
     }
 
     private static ShellCommand command(String name, String configuration) {
@@ -117,15 +117,16 @@ public final class UnregisteredCluster extends RecoverableCluster {
     }
 
     @Override
-    public RecoveryEntry.SshCluster ssh(ServerDiscovery.DiscoveredCluster found) {
-        return new RecoveryEntry.SshCluster(configuration.toString(), found.authority());
+    public RecoveryEntry.SshCluster ssh(ServerDiscovery.DiscoveredCluster discovered) {
+        return new RecoveryEntry.SshCluster(configuration.toString(), discovered.authority());
     }
 
     @Override
-    public void requireSame(RecoveryEntry.Started begun, NodeAccess access) throws InterruptedException {
+    public void requireSame(RecoveryEntry.Started startEntry, NodeAccess access) throws InterruptedException {
         new ServerDiscovery(access)
                 .requireSame(
-                        begun.servers(), Objects.requireNonNull(begun.ssh()).authority());
+                        startEntry.servers(),
+                        Objects.requireNonNull(startEntry.ssh()).authority());
     }
 
     @Override

@@ -83,8 +83,8 @@ public final class EtcdSiteCommands {
         EtcdctlOptions options = options(context, EtcdAccess.plaintext());
         ShellCommand up = lab.facts().spec().command();
         return new Commands(
-                (_, _) -> healed(context, Suggestion.of("%s", up)),
-                _ -> healed(context, Suggestion.of("muster lab down && %s", up)),
+                (_, _) -> afterHeal(context, Suggestion.of("%s", up)),
+                _ -> afterHeal(context, Suggestion.of("muster lab down && %s", up)),
                 (_, calls) -> options.calls(List.of(lab.endpoints().split(",")), calls),
                 _ -> Suggestion.of("muster status"));
     }
@@ -118,12 +118,12 @@ public final class EtcdSiteCommands {
     }
 
     /** Returns the recovery of open faults, or another step if there are none. */
-    private static Suggestion healed(SiteContext context, Suggestion otherwise) {
+    private static Suggestion afterHeal(SiteContext context, Suggestion otherwise) {
         return Ledger.openIn(context.state().ledger()).isEmpty() ? otherwise : Suggestion.of("muster heal");
     }
 
     private static Suggestion openWay(String peers) {
-        return Suggestion.of("let the firewalls admit the other members to %s, and back", peers);
+        return Suggestion.of("allow traffic between the other members and %s in the firewalls", peers);
     }
 
     /** A member can have any name. One that begins with a hyphen would be an option of ssh. */

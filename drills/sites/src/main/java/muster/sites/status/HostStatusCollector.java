@@ -120,28 +120,28 @@ public final class HostStatusCollector implements AutoCloseable {
         Units units = units();
         List<String> unseen = new ArrayList<>(units.closed().values());
         if (access == null) {
-            unseen.add("what systemd says on the hosts: no SSH access is configured (--ssh of muster site add)");
+            unseen.add("systemd status of the hosts: no SSH access is configured (--ssh of muster site add)");
         }
         StoreStatuses both = new StoreStatusCollector(etcd(units), postgres, List.of()).inspect(deadline);
         List<String> findings = new ArrayList<>();
         List<String> next = new ArrayList<>();
         List<HostsStatus.UnitRow> rows = new ArrayList<>();
-        units.surveys().forEach((place, survey) -> {
-            if (!place.isFaultTarget() && survey.state().equals("not-found")) {
+        units.surveys().forEach((hostUnit, survey) -> {
+            if (!hostUnit.isFaultTarget() && survey.state().equals("not-found")) {
                 unseen.add(
-                        "what systemd says of PostgreSQL on %s: it has no %s.service (--postgres-unit of muster site add)"
-                                .formatted(place.host(), place.unit()));
+                        "systemd status of PostgreSQL on %s: it has no %s.service (--postgres-unit of muster site add)"
+                                .formatted(hostUnit.host(), hostUnit.unit()));
                 return;
             }
             rows.add(new HostsStatus.UnitRow(
-                    place.host(), place.unit(), survey.state(), survey.pid(), survey.restarts()));
+                    hostUnit.host(), hostUnit.unit(), survey.state(), survey.pid(), survey.restarts()));
             if (!survey.state().equals("active")) {
-                findings.add("%s: %s.service is %s".formatted(place.host(), place.unit(), survey.state()));
-                next.add("ssh %s systemctl status %s".formatted(place.host(), place.unit()));
+                findings.add("%s: %s.service is %s".formatted(hostUnit.host(), hostUnit.unit(), survey.state()));
+                next.add("ssh %s systemctl status %s".formatted(hostUnit.host(), hostUnit.unit()));
             } else if (Boolean.FALSE.equals(survey.serves())) {
-                findings.add(
-                        "%s: port %d is not served by %s.service".formatted(place.host(), place.port(), place.unit()));
-                next.add("ssh %s ss -ltnp sport = :%d".formatted(place.host(), place.port()));
+                findings.add("%s: port %d is not served by %s.service"
+                        .formatted(hostUnit.host(), hostUnit.port(), hostUnit.unit()));
+                next.add("ssh %s ss -ltnp sport = :%d".formatted(hostUnit.host(), hostUnit.port()));
             }
         });
         return new HostsStatus(
@@ -179,20 +179,21 @@ public final class HostStatusCollector implements AutoCloseable {
     }
 
     private static void ask(
-            ExecutorService threads, Map<HostUnit, Future<HostSurvey>> asked, NodeAccess access, HostUnit place) {
+            ExecutorService threads, Map<HostUnit, Future<HostSurvey>> asked, NodeAccess access, HostUnit hostUnit) {
         Callable<HostSurvey> query =
-                () -> HostSurvey.of(place.host(), access.shell(place.host()), place.unit(), place.port());
-        asked.put(place, threads.submit(query));
+                () -> HostSurvey.of(hostUnit.host(), access.shell(hostUnit.host()), hostUnit.unit(), hostUnit.port());
+        asked.put(hostUnit, threads.submit(query));
     }
 
-    private static void take(HostUnit place, Future<HostSurvey> answer, Units units) throws InterruptedException {
+    private static void take(HostUnit hostUnit, Future<HostSurvey> answer, Units units) throws InterruptedException {
         try {
-            units.surveys().put(place, answer.get());
+            units.surveys().put(hostUnit, answer.get());
         } catch (ExecutionException e) {
             switch (Objects.requireNonNull(e.getCause())) {
                 case UserException operator ->
-                    units.closed().put(place.host(), operator.getMessage() + SiteSnapshot.NEXT + operator.remedy());
-                case ClusterException cluster -> units.closed().put(place.host(), String.valueOf(cluster.getMessage()));
+                    units.closed().put(hostUnit.host(), operator.getMessage() + SiteSnapshot.NEXT + operator.remedy());
+                case ClusterException cluster ->
+                    units.closed().put(hostUnit.host(), String.valueOf(cluster.getMessage()));
                 default -> throw new IllegalStateException("asking systemd must not fail", e.getCause());
             }
         }
@@ -230,9 +231,9 @@ public final class HostStatusCollector implements AutoCloseable {
     /** Returns the timers that all members use; null if they differ or are unknown. */
     private @Nullable Timers timers(Map<HostUnit, HostSurvey> surveys) {
         List<Timers> timers = new ArrayList<>();
-        surveys.forEach((place, survey) -> {
+        surveys.forEach((hostUnit, survey) -> {
             Timers own = survey.timers();
-            if (own != null && place.unit().equals(hosts.etcdUnit()) && !timers.contains(own)) {
+            if (own != null && hostUnit.unit().equals(hosts.etcdUnit()) && !timers.contains(own)) {
                 timers.add(own);
             }
         });

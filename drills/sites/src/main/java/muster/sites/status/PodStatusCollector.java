@@ -75,16 +75,16 @@ public final class PodStatusCollector implements AutoCloseable {
                     List.of("PostgreSQL in pods: only the API lists pods; on a node: k3s crictl ps --name postgres"));
         }
         PodTunnels open = podTunnels(api.server());
-        PostgresDiscovery seen = open.inspect(api.now());
+        PostgresDiscovery discovery = open.inspect(api.now());
         List<StatusDocument.Postgres> clusters = new ArrayList<>();
-        for (PostgresGroup group : seen.groups()) {
+        for (PostgresGroup group : discovery.groups()) {
             clusters.add(status(group, open));
         }
-        List<String> unseen = new ArrayList<>(seen.notChecked().stream()
+        List<String> unseen = new ArrayList<>(discovery.notChecked().stream()
                 .map(text -> "PostgreSQL in pods: " + text)
                 .toList());
         if (named != null
-                && seen.groups().stream().noneMatch(group -> group.title().equals(named.toString()))) {
+                && discovery.groups().stream().noneMatch(group -> group.title().equals(named.toString()))) {
             unseen.add("PostgreSQL in pods: no cluster is called %s; next: muster status --site %s"
                     .formatted(named, cluster.name()));
         }
@@ -116,7 +116,7 @@ public final class PodStatusCollector implements AutoCloseable {
         PostgresStatus servers = ask(group, running, open, unseen);
         String primary = servers == null ? null : servers.primary();
         if (primary != null && group.primary() != null && !primary.equals(group.primary())) {
-            findings.add("%s names %s as the primary, and %s is the one that says it is"
+            findings.add("%s names %s as the primary, but %s reports that it is the primary"
                     .formatted(group.manager().title(), group.primary(), primary));
         }
         return new StatusDocument.Postgres(
@@ -138,7 +138,7 @@ public final class PodStatusCollector implements AutoCloseable {
         }
         Optional<PostgresAccess> access = access(group, open);
         if (access.isEmpty()) {
-            unseen.add("what each server says: no credentials were given for it; next: " + credentials(group));
+            unseen.add("status of each server: no credentials were given for it; next: " + credentials(group));
             return null;
         }
         try {
@@ -150,9 +150,9 @@ public final class PodStatusCollector implements AutoCloseable {
             String why = status.findings().getFirst().message();
             // This is the end of the server's error if its pg_hba.conf accepts only TLS connections.
             String encrypted = why.contains("no encryption") ? "PGSSLMODE=require " : "";
-            unseen.add("what each server says: %s; next: %s%s".formatted(why, encrypted, credentials(group)));
+            unseen.add("status of each server: %s; next: %s%s".formatted(why, encrypted, credentials(group)));
         } catch (ClusterException e) {
-            unseen.add("what each server says: " + e.getMessage());
+            unseen.add("status of each server: " + e.getMessage());
         }
         return null;
     }
@@ -169,13 +169,15 @@ public final class PodStatusCollector implements AutoCloseable {
                         URI.create("postgresql://127.0.0.1:%d/%s"
                                 .formatted(open.forward(group.namespace(), pod), database))))
                 .toList();
-        CachedInspector known = asked.get(group.title());
+        CachedInspector cached = asked.get(group.title());
         RetentionSettings keeping = keeping(group, running);
-        if (known != null && known.members().equals(members) && known.keeping().equals(keeping)) {
-            return known.inspector();
+        if (cached != null
+                && cached.members().equals(members)
+                && cached.keeping().equals(keeping)) {
+            return cached.inspector();
         }
-        if (known != null) {
-            known.inspector().close();
+        if (cached != null) {
+            cached.inspector().close();
         }
         PostgresInspector inspector = new PostgresInspector(
                 new Endpoints(group.title(), members, null), access, keeping, new PodCommands(cluster.name(), group));

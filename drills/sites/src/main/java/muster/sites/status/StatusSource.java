@@ -39,7 +39,7 @@ public interface StatusSource extends AutoCloseable {
     @Override
     void close();
 
-    /** Reads from the lab that is up. */
+    /** Reads from the running lab. */
     static StatusSource lab(SiteContext context) {
         List<AutoCloseable> opened = new ArrayList<>();
         Lab lab = Lab.require(context.state().lab());
@@ -123,14 +123,16 @@ public interface StatusSource extends AutoCloseable {
      *
      * @param credentialsFor the PostgreSQL cluster that PGUSER and PGPASSWORD belong to; null if they are for none
      */
-    static StatusSource k3s(SiteContext context, K3sCluster place, @Nullable PodSet credentialsFor) {
-        SiteStatusCollector collector = new SiteStatusCollector(context, place);
-        PodStatusCollector pods = new PodStatusCollector(context, place, credentialsFor);
+    static StatusSource k3s(SiteContext context, K3sCluster k3s, @Nullable PodSet credentialsFor) {
+        SiteStatusCollector collector = new SiteStatusCollector(context, k3s);
+        PodStatusCollector pods = new PodStatusCollector(context, k3s, credentialsFor);
         return new StatusSource() {
             @Override
             public StatusDocument read(Duration deadline) throws InterruptedException {
-                SiteStatusCollector.CollectedStatus seen = collector.seen(deadline);
-                return pods.report(seen.snapshot(), SiteDiagnosis.of(seen.snapshot(), seen.etcd(), seen.listed()));
+                SiteStatusCollector.CollectedStatus collected = collector.seen(deadline);
+                return pods.report(
+                        collected.snapshot(),
+                        SiteDiagnosis.of(collected.snapshot(), collected.etcd(), collected.listed()));
             }
 
             @Override

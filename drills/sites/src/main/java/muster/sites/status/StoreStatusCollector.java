@@ -38,7 +38,7 @@ public record StoreStatusCollector(
             ClusterStatus here = etcd.inspect(deadline);
             return new StoreStatuses(here, secondary.get());
         } catch (ExecutionException e) {
-            throw new IllegalStateException("looking must not fail", e.getCause());
+            throw new IllegalStateException("a status query must not fail", e.getCause());
         }
     }
 

@@ -136,7 +136,7 @@ final class HostReconciliationTest {
         loser.script("rm \"$data/../free\"");
         access(winner, List.of(TestHost.ALL));
         assertRefused(
-                "db2 does not let db1 in as repl for replication",
+                "db2 rejects the login of db1 as repl for replication",
                 "host replication repl 127\\.0\\.0\\.1/32 scram-sha-256");
         winner.sql("ALTER ROLE repl NOREPLICATION");
         assertRefused("role repl of db2 may not replicate", "ALTER ROLE \"?repl\"? REPLICATION");

@@ -53,7 +53,7 @@ final class LosingServerNodeTest {
     }
 
     private static Shell.Result run(ShellCommand command, Duration deadline) {
-        String verb = command.describe().getLast();
+        String verb = command.words().getLast();
         if (COPYING.contains(verb) && deadline.compareTo(DAY) < 0) {
             throw new ClusterException(ErrorMessage.of("test", "%s was killed after %s", verb, deadline));
         }

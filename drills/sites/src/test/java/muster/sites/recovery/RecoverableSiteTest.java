@@ -38,7 +38,7 @@ class RecoverableSiteTest {
 
     /** Only the query for a server's cluster has an argument. */
     private final ShellOnlyAccess access = node -> (command, limit) ->
-            new Shell.Result(0, (command.describe().isEmpty() ? surveys : facts).getOrDefault(node, ""), "");
+            new Shell.Result(0, (command.words().isEmpty() ? surveys : facts).getOrDefault(node, ""), "");
 
     /** Two of three servers have lost their data. */
     @BeforeEach

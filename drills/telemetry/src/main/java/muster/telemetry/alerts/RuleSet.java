@@ -43,7 +43,7 @@ public final class RuleSet {
                 JsonNode found = read.has("spec") ? read.path("spec").path("groups") : read.path("groups");
                 if (!found.isArray()) {
                     throw UserException.usage(
-                            ErrorMessage.of("no-rules", "%s has no groups of rules", path),
+                            ErrorMessage.of("no-rules", "%s has no rule groups", path),
                             Suggestion.of("promtool check rules %s", path));
                 }
                 found.forEach(groups::add);
@@ -59,7 +59,7 @@ public final class RuleSet {
             } catch (IOException e) {
                 throw UserException.usage(
                         ErrorMessage.of("rules-unreadable", "%s cannot be read: %s", path, e.getMessage()),
-                        "name a rule file of Prometheus");
+                        "use a Prometheus rule file");
             }
         }
         return new RuleSet(groups);

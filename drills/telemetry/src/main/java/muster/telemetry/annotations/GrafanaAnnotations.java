@@ -107,8 +107,8 @@ public final class GrafanaAnnotations implements Consumer<JournalEntry>, AutoClo
             begin(fault.injection(), millis, List.of(fault.fault()), fault.fault() + " " + fault.member());
         } else if (entry.event() instanceof Event.FaultRecovered recovered) {
             end(recovered.injection(), millis(entry, recovered.command().toNanos()));
-        } else if (entry.event() instanceof Event.FaultEndedEarly lapsed) {
-            end(lapsed.injection(), millis(entry, entry.atNanos()));
+        } else if (entry.event() instanceof Event.FaultEndedEarly endedEarly) {
+            end(endedEarly.injection(), millis(entry, entry.atNanos()));
         } else if (entry.event() instanceof Event.RunEnded) {
             end(WHOLE_DRILL, millis(entry, entry.atNanos()));
         }

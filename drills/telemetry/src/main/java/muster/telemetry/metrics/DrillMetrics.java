@@ -83,24 +83,24 @@ final class DrillMetrics {
     private void roles() {
         for (Findings.Lane lane : report.findings().lanes()) {
             Labels member = labels.with("member", lane.member());
-            for (Findings.RolePeriod stretch : lane.stretches()) {
-                for (long at = stretch.fromNanos(); at < stretch.toNanos(); at += stepNanos) {
+            for (Findings.RolePeriod period : lane.stretches()) {
+                for (long at = period.fromNanos(); at < period.toNanos(); at += stepNanos) {
                     for (StatusSample.Role role : StatusSample.Role.values()) {
-                        addRole(member, MetricNames.role(role), stretch, at);
+                        addRole(member, MetricNames.role(role), period, at);
                     }
-                    addRole(member, MetricNames.UNREACHABLE, stretch, at);
-                    if (stretch.term() > 0) {
-                        samples.add(member.series(MetricNames.MEMBER_TERM.series()), at, (double) stretch.term());
+                    addRole(member, MetricNames.UNREACHABLE, period, at);
+                    if (period.term() > 0) {
+                        samples.add(member.series(MetricNames.MEMBER_TERM.series()), at, (double) period.term());
                     }
                 }
             }
         }
     }
 
-    private void addRole(Labels member, String role, Findings.RolePeriod stretch, long at) {
-        String now = List.of("dead", "silent", "garbled").contains(stretch.state())
+    private void addRole(Labels member, String role, Findings.RolePeriod period, long at) {
+        String now = List.of("dead", "silent", "garbled").contains(period.state())
                 ? MetricNames.UNREACHABLE
-                : stretch.state().replace('-', '_');
+                : period.state().replace('-', '_');
         samples.add(member.with("role", role).series(MetricNames.MEMBER_ROLE.series()), at, role.equals(now) ? 1 : 0);
     }
 }

@@ -9,7 +9,7 @@ enum MetricNames {
     OPERATION_DURATION(
             "muster_operation_duration_seconds",
             "histogram",
-            "Time from the moment a call was due to the moment its client stopped waiting."),
+            "Time from the scheduled start of a call until its client stopped waiting."),
     TIME_SINCE_WRITE(
             "muster_time_since_acknowledged_write_seconds",
             "gauge",
@@ -20,8 +20,7 @@ enum MetricNames {
             "The longest time so far without an acknowledged write, from the first fault on; it never falls during a drill."),
     MEMBER_ROLE("muster_member_role", "gauge", "1 for the role that a member reported; 0 for the others."),
     MEMBER_TERM("muster_member_term", "gauge", "Raft term of an etcd member, timeline of a PostgreSQL server."),
-    FAULTS_OPEN(
-            "muster_faults_open", "gauge", "Faults that Muster injected and has not proved recovered, by its ledger."),
+    FAULTS_OPEN("muster_faults_open", "gauge", "Faults in Muster's ledger whose recovery is not yet verified."),
     FAULT_ACTIVE("muster_fault_active", "gauge", "1 from the injection of a fault to its recovery."),
     DRILL_ACTIVE("muster_drill_active", "gauge", "1 while a drill runs.");
 

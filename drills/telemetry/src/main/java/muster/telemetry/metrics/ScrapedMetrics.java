@@ -54,26 +54,26 @@ final class ScrapedMetrics {
         }
     }
 
-    private void add(MetricScrape scrape, LastScrape known) {
+    private void add(MetricScrape scrape, LastScrape lastScrape) {
         Labels labels = Labels.of("instance", scrape.member()).with("job", facts.store());
         samples.add(labels.series("up"), scrape.answeredNanos(), scrape.up() ? 1 : 0);
-        scrape.gone().forEach(known.all::remove);
-        scrape.gone().forEach(known.unwritten::remove);
-        known.all.putAll(scrape.changed());
-        known.unwritten.putAll(scrape.changed());
+        scrape.gone().forEach(lastScrape.all::remove);
+        scrape.gone().forEach(lastScrape.unwritten::remove);
+        lastScrape.all.putAll(scrape.changed());
+        lastScrape.unwritten.putAll(scrape.changed());
         long now = scrape.answeredNanos();
         // Allow for scrapes that are slightly less than one step apart.
-        if (!scrape.up() || now < known.someWritten + stepNanos * 9 / 10) {
+        if (!scrape.up() || now < lastScrape.someWritten + stepNanos * 9 / 10) {
             return;
         }
-        known.someWritten = now;
-        boolean everything = now >= known.allWritten + UNCHANGED_NANOS;
+        lastScrape.someWritten = now;
+        boolean everything = now >= lastScrape.allWritten + UNCHANGED_NANOS;
         if (everything) {
-            known.allWritten = now;
+            lastScrape.allWritten = now;
         }
-        (everything ? known.all : known.unwritten)
+        (everything ? lastScrape.all : lastScrape.unwritten)
                 .forEach((series, value) ->
-                        samples.add(known.labelled.computeIfAbsent(series, labels::before), now, value));
-        known.unwritten.clear();
+                        samples.add(lastScrape.labelled.computeIfAbsent(series, labels::before), now, value));
+        lastScrape.unwritten.clear();
     }
 }

@@ -25,8 +25,7 @@ public final class StatusMetrics {
             "How far a member is behind the leader: entries of etcd's log, bytes of PostgreSQL's.");
     private final Family healthy =
             new Family("muster_store_healthy", "1 if every member answers, the store serves, and nothing is wrong.");
-    private final Family taken =
-            new Family("muster_status_timestamp_seconds", "When status was last taken, since the epoch.");
+    private final Family taken = new Family("muster_status_timestamp_seconds", "Unix time of the last status query.");
 
     /** All series of one metric. */
     private final class Family {

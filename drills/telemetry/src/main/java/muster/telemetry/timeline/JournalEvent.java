@@ -117,7 +117,7 @@ public record JournalEvent(Interval at, String source, String text, boolean own)
         }
 
         private Stream<JournalEvent> action(Interval at, String step, String text) {
-            Event.ActionStarted action = Objects.requireNonNull(actions.get(step), "an action ends that never began");
+            Event.ActionStarted action = Objects.requireNonNull(actions.get(step), "an action ended without a start");
             return Stream.of(new JournalEvent(at, action.member(), "%s %s".formatted(action.action(), text), true));
         }
 

@@ -150,7 +150,7 @@ final class ReportSpans {
         long end = ended == null ? findings.endNanos() : ended.atNanos();
         SpanDraft draft = new SpanDraft(key, name, span(began.atNanos(), end));
         return switch (ended == null ? null : ended.event()) {
-            case null -> draft.failed("the run was cut off");
+            case null -> draft.failed("the run did not finish");
             case Event.StepEnded(String _, String _, String doubt) when doubt != null -> draft.failed(doubt);
             case Event.ActionFailed failed -> draft.failed(failed.why());
             case Event.ActionIncomplete left -> draft.failed(left.what());
@@ -205,7 +205,7 @@ final class ReportSpans {
                     .under(drill)
                     .with("muster.store", store)
                     .with("muster.writes.attempted", outage.attempts());
-            recorder.record(draft.failed(outage.over() ? "no write was acknowledged" : "not over when the load ended"));
+            recorder.record(draft.failed(outage.over() ? "no write was acknowledged" : "ongoing when the load ended"));
         }
         leaders(of, store);
         new CallSpans(recorder, findings.endNanos()).record(of, calls, drill);

@@ -107,7 +107,7 @@ final class RunMetricsTest {
         }
         return Reporter.report(
                 SampleEvidence.drill(),
-                evidence.healed(1, 6_000).stalled(1).ended(10_000).build());
+                evidence.recovered(1, 6_000).stalled(1).ended(10_000).build());
     }
 
     private Path write(Report report, String name) throws IOException {

@@ -34,7 +34,7 @@ class RunTimelineTest {
                         "m3: leads in term 5",
                         "m1: follower of m3, term 5",
                         "m2: kill recovered",
-                        "muster: full redundancy: 3 of 3 voters, nothing behind",
+                        "muster: full redundancy: 3 of 3 voters, no lag",
                         "muster: run ends");
         assertThat(reported).anyMatch(text -> text.contains(": first acknowledged write after 1.0"));
     }

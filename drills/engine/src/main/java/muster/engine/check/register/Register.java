@@ -37,19 +37,19 @@ final class Register {
                         .formatted(ops.get(index).argument(), key));
             }
         }
-        LinearizabilityResult.Violated wrong = gather(readPlaces, count);
-        if (wrong == null) {
-            wrong = chain();
+        LinearizabilityResult.Violated violated = gather(readPlaces, count);
+        if (violated == null) {
+            violated = chain();
         }
-        if (wrong != null) {
-            return wrong;
+        if (violated != null) {
+            return violated;
         }
         List<ValueBlock> blocks = new ArrayList<>();
-        wrong = blocks(blocks);
-        if (wrong == null) {
-            wrong = ZoneConflictSearch.conflict(key, blocks);
+        violated = blocks(blocks);
+        if (violated == null) {
+            violated = ZoneConflictSearch.conflict(key, blocks);
         }
-        return wrong == null ? new LinearizabilityResult.Linearizable(calls, 1) : wrong;
+        return violated == null ? new LinearizabilityResult.Linearizable(calls, 1) : violated;
     }
 
     /** Assigns every read to the value that it returned. */

@@ -23,8 +23,7 @@ final class RegisterViolationText {
     }
 
     static String refusedComparison(Operation op, @Nullable String value) {
-        return "%s was told that the comparison failed, with the value %s, which it expected."
-                .formatted(who(op), name(value));
+        return "%s failed although the register had the expected value %s.".formatted(who(op), name(value));
     }
 
     static String replacedTwice(Operation one, Operation other) {

@@ -138,18 +138,18 @@ public final class Sessions {
         int next = 0;
         for (int read : reads) {
             for (; next < returned.length && history.returnNanos(returned[next]) < history.sentNanos(read); next++) {
-                ObservedWrite shown = new ObservedWrite(values.write(returned[next]), returned[next]);
-                if (shown.write() == NewestValues.NONE) {
+                ObservedWrite observed = new ObservedWrite(values.write(returned[next]), returned[next]);
+                if (observed.write() == NewestValues.NONE) {
                     continue;
                 }
-                int client = history.client(shown.write());
+                int client = history.client(observed.write());
                 ObservedWrite before = latest.get(client);
-                if (before == null || history.sentNanos(shown.write()) > history.sentNanos(before.write())) {
-                    latest.put(client, shown);
+                if (before == null || history.sentNanos(observed.write()) > history.sentNanos(before.write())) {
+                    latest.put(client, observed);
                     // A client without acknowledged calls has no dependencies.
                     sessions.computeIfAbsent(
                                     client, fresh -> new Session(history, clients.getOrDefault(fresh, new int[0])))
-                            .until(history.sentNanos(shown.write()), newest::take);
+                            .until(history.sentNanos(observed.write()), newest::take);
                 }
             }
             followed(Guarantee.MONOTONIC_WRITES, read, newest.write(history.keyNumber(read)), latest);
@@ -162,9 +162,9 @@ public final class Sessions {
             return;
         }
         judge(guarantee, read, known, () -> {
-            ObservedWrite shown = Objects.requireNonNull(latest.get(history.client(known)));
+            ObservedWrite observed = Objects.requireNonNull(latest.get(history.client(known)));
             return SessionViolationText.shown(
-                    history.get(known), history.get(shown.write()), history.get(shown.read()), history.get(read));
+                    history.get(known), history.get(observed.write()), history.get(observed.read()), history.get(read));
         });
     }
 

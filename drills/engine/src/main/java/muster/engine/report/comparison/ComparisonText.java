@@ -51,11 +51,11 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
         ScenarioCost postgres = side(Scenario.KILLED, "postgres");
         ScenarioCost partitioned = side(Scenario.ISOLATED, "postgres");
         String killed = (etcd.measured()
-                        ? "After the leader was killed, etcd took no write for %s%s."
+                        ? "After the leader was killed, etcd accepted no write for %s%s."
                                 .formatted(length(etcd.gap()), kept(etcd))
                         : "No run has measured the loss of etcd's leader.")
                 + (postgres.measured()
-                        ? " PostgreSQL needed %s from the order to promote to the first write%s; add the time until somebody gives that order."
+                        ? " PostgreSQL needed %s from the promotion request to the first write%s; add the time that an operator needs to react."
                                 .formatted(length(postgres.afterOrder()), kept(postgres))
                         : " No run has measured a PostgreSQL failover. Its outage lasts until somebody promotes a standby.");
         String isolated =

@@ -58,8 +58,8 @@ public record ScenarioCost(
         int linearizable,
         int notLinearizable) {
 
-    /** The name of the phase in which an operator, or the drill in place of an operator, starts the promotion of a standby. */
-    public static final String ORDER = "promotion ordered";
+    /** The phase in which the promotion of a standby starts. Stored reports contain the names of phases, so these must not change. */
+    public static final String PROMOTION = "promotion ordered";
 
     private static final String FIRST_WRITE = "first acknowledged write";
     private static final String REDUNDANCY = "full redundancy";
@@ -94,7 +94,7 @@ public record ScenarioCost(
                 used.stream().map(JudgedRun::run).toList(),
                 own.size() - used.size(),
                 spread(findings, ScenarioCost::gap),
-                spread(findings, one -> phase(one, ORDER).map(Interval::fromNanos)),
+                spread(findings, one -> phase(one, PROMOTION).map(Interval::fromNanos)),
                 spread(findings, ScenarioCost::afterOrder),
                 spread(findings, ScenarioCost::afterRecovery),
                 spread(findings, ScenarioCost::redundancy),
@@ -198,7 +198,7 @@ public record ScenarioCost(
     }
 
     private static Optional<Long> afterOrder(Findings findings) {
-        Optional<Interval> ordered = phase(findings, ORDER);
+        Optional<Interval> ordered = phase(findings, PROMOTION);
         Optional<Interval> written = phase(findings, FIRST_WRITE);
         return ordered.isPresent() && written.isPresent()
                 ? Optional.of(written.get().toNanos() - ordered.get().fromNanos())

@@ -91,13 +91,13 @@ public record StoreComparison(
     private static String paused(ScenarioCost side) {
         DurationSpread gap = side.gap();
         if (gap == null) {
-            return "had no gap that could be measured";
+            return "had no measurable outage";
         }
         DurationSpread both = side.twoLeaders();
         if (both != null && both.medianNanos() > gap.medianNanos()) {
-            return "had two leaders at once, took no write " + side.outageClause();
+            return "had two leaders at once, accepted no write " + side.outageClause();
         }
-        return "took no write " + side.outageClause();
+        return "accepted no write " + side.outageClause();
     }
 
     private static String kept(ScenarioCost side) {

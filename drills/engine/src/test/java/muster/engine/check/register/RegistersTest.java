@@ -104,7 +104,7 @@ class RegistersTest {
                         .swap("a", "b", 2, 3)
                         .swap("b", "c", 4, 5)
                         .read("b", 6, 7),
-                "stood later");
+                "was the value later");
     }
 
     @Test
@@ -127,7 +127,7 @@ class RegistersTest {
     void failedCompareAndSet_countsAsRead() {
         holds(new Calls().write("a", 0, 1).swapFailed("x", "b", "a", 2, 3));
         broken(new Calls().write("a", 0, 1).write("c", 2, 3).swapFailed("x", "b", "a", 4, 5), "of a began");
-        broken(new Calls().write("a", 0, 1).swapFailed("a", "b", "a", 2, 3), "which it expected");
+        broken(new Calls().write("a", 0, 1).swapFailed("a", "b", "a", 2, 3), "had the expected value");
     }
 
     @Test

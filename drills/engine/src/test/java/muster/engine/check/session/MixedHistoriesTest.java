@@ -194,7 +194,7 @@ class MixedHistoriesTest {
             if (shown) {
                 broken++;
                 assertThat(verdict.why())
-                        .contains("transfer %d of client 0".formatted(halved), "taken and never given");
+                        .contains("transfer %d of client 0".formatted(halved), "debited but not credited");
             }
         }
         assertThat(broken)

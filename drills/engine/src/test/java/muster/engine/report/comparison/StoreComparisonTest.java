@@ -49,7 +49,7 @@ class StoreComparisonTest {
                 .doesNotContain("muster run etcd-leader-kill")
                 .hasSize(13);
         assertThat(comparison.rounds().getFirst().sentence())
-                .startsWith("PostgreSQL was not measured. etcd took no write");
+                .startsWith("PostgreSQL was not measured. etcd accepted no write");
     }
 
     @Test
@@ -83,7 +83,7 @@ class StoreComparisonTest {
     @Test
     void timeAfterPromotionOrder_isReportedSeparately() {
         Findings ordered = phases(List.of(
-                new Findings.Phase(ScenarioCost.ORDER, new Interval(3 * SECOND, 3 * SECOND), "p2"),
+                new Findings.Phase(ScenarioCost.PROMOTION, new Interval(3 * SECOND, 3 * SECOND), "p2"),
                 new Findings.Phase("first acknowledged write", new Interval(3 * SECOND, 4 * SECOND), "")));
 
         ScenarioCost etcd = StoreComparison.of(
@@ -113,7 +113,7 @@ class StoreComparisonTest {
                 .getFirst();
         assertThat(round.right().diverged()).isEqualTo(7);
         assertThat(round.sentence())
-                .contains("etcd had two leaders at once, took no write for 1.")
+                .contains("etcd had two leaders at once, accepted no write for 1.")
                 .endsWith("left 7 only on the losing server (salvaged).");
     }
 
@@ -140,7 +140,7 @@ class StoreComparisonTest {
         String text = answers.stream().map(StoreComparison.Answer::text).reduce("", (all, next) -> all + " " + next);
         assertThat(text.strip().split("\\s+")).hasSizeBetween(240, 340);
         assertThat(text)
-                .contains("etcd took no write for 1.", " and lost nothing")
+                .contains("etcd accepted no write for 1.", " and lost nothing")
                 .contains("No run has measured a PostgreSQL failover.");
         assertThat(answers).extracting(StoreComparison.Answer::question).endsWith("When to pick which");
     }
@@ -167,7 +167,7 @@ class StoreComparisonTest {
     }
 
     private Findings changed(
-            int exit, List<Findings.Phase> phases, List<Findings.Lane> lanes, Findings.WriteCounts accounts) {
+            int exit, List<Findings.Phase> phases, List<Findings.Lane> lanes, Findings.WriteCounts writeCounts) {
         return new Findings(
                 sample.schema(),
                 exit,
@@ -180,7 +180,7 @@ class StoreComparisonTest {
                 phases,
                 sample.gaps(),
                 sample.longestCall(),
-                accounts,
+                writeCounts,
                 sample.elections(),
                 sample.prediction(),
                 sample.instrument(),
@@ -197,7 +197,7 @@ class StoreComparisonTest {
     @Test
     void outage_leavesOutTheWaitForAPromotion() {
         Findings promoted = phases(List.of(
-                new Findings.Phase(ScenarioCost.ORDER, new Interval(SECOND, SECOND), "by the drill"),
+                new Findings.Phase(ScenarioCost.PROMOTION, new Interval(SECOND, SECOND), "by the drill"),
                 new Findings.Phase("first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2")));
 
         ScenarioCost cost =
@@ -224,7 +224,7 @@ class StoreComparisonTest {
                 .getFirst();
 
         assertThat(round.right().outage()).isEqualTo("until recovery + 250 ms");
-        assertThat(round.sentence()).contains("etcd took no write until recovery + 250 ms");
+        assertThat(round.sentence()).contains("etcd accepted no write until recovery + 250 ms");
     }
 
     @Test
