@@ -184,15 +184,8 @@ public final class PostgresServers implements AutoCloseable {
     }
 
     /** Ends a server and its child processes with SIGKILL, and waits until they have exited. */
-    public void kill(String name) throws InterruptedException {
-        Process process = process(name);
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
-        children.forEach(child -> child.onExit().join());
-        if (!process.waitFor(5, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(name + " does not die");
-        }
+    public void kill(String name) {
+        ProcessTree.kill(process(name).toHandle());
     }
 
     /** Shuts a server down in the fast mode, and waits until it has exited. */
@@ -279,13 +272,7 @@ public final class PostgresServers implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (Process process : processes.values()) {
-            List<ProcessHandle> children = process.descendants().toList();
-            process.destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
-            children.forEach(child -> child.onExit().join());
-            process.onExit().join();
-        }
+        processes.values().forEach(process -> ProcessTree.kill(process.toHandle()));
         try (Stream<Path> all = Files.walk(folder)) {
             all.sorted(Comparator.reverseOrder()).forEach(PostgresServers::delete);
         }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Optional;
+import muster.postgres.ProcessTree;
 
 /**
  * A disk that can lose power: an ext4 file system in an image file on a loop device. Copying the image loses all data that the kernel has not
@@ -63,12 +63,7 @@ final class PoweredDisk implements AutoCloseable {
     void cutPower(TestServer server) throws IOException {
         long postmaster = Long.parseLong(
                 Files.readAllLines(server.data().resolve("postmaster.pid")).getFirst());
-        ProcessHandle process = ProcessHandle.of(postmaster).orElseThrow();
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroyForcibly();
-        children.forEach(ProcessHandle::destroyForcibly);
-        children.forEach(child -> child.onExit().join());
-        process.onExit().join();
+        ProcessTree.kill(ProcessHandle.of(postmaster).orElseThrow());
         Path cut = image.resolveSibling("image.cut");
         run("cp", "--sparse=always", image.toString(), cut.toString());
         run("umount", mounted.toString());
