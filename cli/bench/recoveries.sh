@@ -266,7 +266,7 @@ drills_at_part() {
     cut_at at '"is":"step-began","step":"2.2.1"'
     ends_with 4 'muster recover etcd --site drilled' heal
     sleep 30
-    ends_with 0 'is given up' recover etcd --site drilled
+    ends_with 0 'no server was reset' recover etcd --site drilled
     cat "$folder/out"
     healed
     no_old_data

@@ -216,8 +216,8 @@ runs() {
         exit 1
     fi
     if ! answer=$(connect); then
-        echo "$name: process $pid runs, but $address:5432 does not take connections: $answer"
+        echo "$name: process $pid runs, but $address:5432 does not accept connections: $answer"
         exit 1
     fi
-    echo "$name: process $pid runs and takes connections on $address:5432"
+    echo "$name: process $pid runs and accepts connections on $address:5432"
 }

@@ -53,7 +53,7 @@ public final class FindingsScreen {
         if (findings.instrument().worstStallNanos() >= 0) {
             add(
                     screen,
-                    "Muster's pauses",
+                    "JVM pauses",
                     "at worst %.1f ms; pauses widen the intervals that they touch"
                             .formatted(findings.instrument().worstStallNanos() / 1e6));
         }

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ForeignText;
 
-/** Wraps text at spaces, to at most 80 columns. It never breaks a number at a thousands separator. */
+/** Wraps text at spaces, to at most 80 columns. It never breaks a number at a thousands separator or before its unit. */
 public final class Paragraph {
 
     /** The width of all output. */
     public static final int COLUMNS = 80;
 
-    private static final Pattern BREAK = Pattern.compile("(?<!\\d)\\s+|\\s+(?!\\d{3})");
+    private static final Pattern BREAK = Pattern.compile("(?<!\\d)\\s+|\\s+(?!\\d{3}|(?:m?s|min|[kMG]i?B)\\b)");
 
     private Paragraph() {}
 

@@ -17,6 +17,12 @@ class ParagraphTest {
     }
 
     @Test
+    void number_staysWithItsUnit() {
+        assertThat(Paragraph.wrap("About 25 s in all", 9)).containsExactly("About", "25 s in", "all");
+        assertThat(Paragraph.wrap("About 25 servers", 9)).containsExactly("About 25", "servers");
+    }
+
+    @Test
     void overlongWord_getsItsOwnLine() {
         assertThat(Paragraph.wrap("a 0123456789 b", 4)).containsExactly("a", "0123456789", "b");
     }

@@ -119,7 +119,7 @@ start() {
     until connect >/dev/null; do
         rounds=$((rounds - 1))
         if [ "$rounds" = 0 ]; then
-            echo "$name: does not take connections on $at: $(log_excerpt)" >&2
+            echo "$name: does not accept connections on $at: $(log_excerpt)" >&2
             exit 1
         fi
         find_process
@@ -129,7 +129,7 @@ start() {
         fi
         sleep 0.01
     done
-    echo "$name: takes connections on $at"
+    echo "$name: accepts connections on $at"
 }
 
 case $verb in

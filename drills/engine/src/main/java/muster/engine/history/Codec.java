@@ -55,7 +55,7 @@ public final class Codec {
         try (JsonParser parser = FACTORY.createParser(text)) {
             parser.nextToken();
             Object tree = tree(parser);
-            return type.cast(Objects.requireNonNull(shape(type, tree, type.getSimpleName())));
+            return type.cast(Objects.requireNonNull(convert(type, tree, type.getSimpleName())));
         } catch (JsonProcessingException e) {
             // The parser's own message is left out, because it quotes the input.
             throw new IllegalArgumentException("invalid JSON at line %d, column %d"
@@ -89,7 +89,7 @@ public final class Codec {
             case Integer number -> json.writeNumber(number);
             case Long number -> json.writeNumber(number);
             case Double number -> json.writeNumber(number);
-            case Boolean truth -> json.writeBoolean(truth);
+            case Boolean flag -> json.writeBoolean(flag);
             case Enum<?> constant -> json.writeString(StoredNames.of(constant));
             case Duration duration -> json.writeString(duration.toString());
             case Instant instant -> json.writeString(instant.toString());
@@ -136,7 +136,7 @@ public final class Codec {
     private static @Nullable Object tree(JsonParser parser) throws IOException {
         JsonToken token = parser.currentToken();
         if (token == null) {
-            throw new IllegalArgumentException("nothing there");
+            throw new IllegalArgumentException("the text is empty");
         }
         return switch (token) {
             case START_OBJECT -> {
@@ -166,22 +166,22 @@ public final class Codec {
         };
     }
 
-    private static @Nullable Object shape(Type type, @Nullable Object tree, String place) {
+    private static @Nullable Object convert(Type type, @Nullable Object tree, String path) {
         if (tree == null) {
             return null;
         }
         if (type instanceof ParameterizedType generic) {
-            return convertGeneric(generic, tree, place);
+            return convertGeneric(generic, tree, path);
         }
         Class<?> raw = (Class<?>) type;
         if (raw.isRecord() || raw.isSealed()) {
-            return convertRecord(raw, tree, place);
+            return convertRecord(raw, tree, path);
         }
         try {
             return convertScalar(raw, tree);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
-                    "%s is no %s".formatted(place, raw.getSimpleName().toLowerCase(Locale.ROOT)));
+                    "%s is not a valid %s".formatted(path, raw.getSimpleName().toLowerCase(Locale.ROOT)));
         }
     }
 
@@ -202,67 +202,67 @@ public final class Codec {
         };
     }
 
-    private static Object convertGeneric(ParameterizedType type, Object tree, String place) {
+    private static Object convertGeneric(ParameterizedType type, Object tree, String path) {
         Type[] arguments = type.getActualTypeArguments();
         if (type.getRawType() == List.class && tree instanceof List<?> list) {
             List<Object> converted = new ArrayList<>();
             for (int i = 0; i < list.size(); i++) {
-                converted.add(Objects.requireNonNull(shape(arguments[0], list.get(i), place + "[" + i + "]")));
+                converted.add(Objects.requireNonNull(convert(arguments[0], list.get(i), path + "[" + i + "]")));
             }
             return List.copyOf(converted);
         }
         if (type.getRawType() == Map.class && tree instanceof Map<?, ?> map) {
             Map<String, Object> converted = new LinkedHashMap<>();
             map.forEach((key, value) -> converted.put(
-                    String.valueOf(key), Objects.requireNonNull(shape(arguments[1], value, place + "." + key))));
+                    String.valueOf(key), Objects.requireNonNull(convert(arguments[1], value, path + "." + key))));
             return converted;
         }
-        throw new IllegalArgumentException("%s: not a value of %s".formatted(place, type));
+        throw new IllegalArgumentException("%s: not a value of %s".formatted(path, type));
     }
 
-    private static Object convertRecord(Class<?> type, Object tree, String place) {
+    private static Object convertRecord(Class<?> type, Object tree, String path) {
         if (!(tree instanceof Map<?, ?> fields)) {
-            throw new IllegalArgumentException("%s is no object".formatted(place));
+            throw new IllegalArgumentException("%s is not an object".formatted(path));
         }
-        Class<?> variant = type.isSealed() ? variant(type, fields.get(VARIANT), place) : type;
+        Class<?> variant = type.isSealed() ? variant(type, fields.get(VARIANT), path) : type;
         RecordShape shape = RecordShape.of(variant);
         @Nullable Object[] values = new @Nullable Object[shape.components().size()];
         Map<Object, Object> unread = new HashMap<>(fields);
         unread.remove(VARIANT);
         if (shape.format() != null) {
-            requireKnown(shape.format(), unread.remove(FORMAT), place);
+            requireKnown(shape.format(), unread.remove(FORMAT), path);
         }
         for (int i = 0; i < values.length; i++) {
             RecordShape.Component component = shape.components().get(i);
-            String inner = place + "." + component.name();
-            values[i] = shape(component.type(), unread.remove(component.name()), inner);
+            String inner = path + "." + component.name();
+            values[i] = convert(component.type(), unread.remove(component.name()), inner);
             if (values[i] == null && !component.optional()) {
                 throw new IllegalArgumentException(inner + " is missing");
             }
         }
         if (!unread.isEmpty()) {
-            throw new IllegalArgumentException("%s: unknown word %s".formatted(place, unread.keySet()));
+            throw new IllegalArgumentException("%s: unknown field %s".formatted(path, unread.keySet()));
         }
         try {
             return shape.constructor().newInstance(values);
         } catch (InvocationTargetException e) {
-            throw new IllegalArgumentException("%s: %s".formatted(place, e.getCause()), e.getCause());
+            throw new IllegalArgumentException("%s: %s".formatted(path, e.getCause()), e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("record " + variant + " cannot be made", e);
+            throw new IllegalStateException("record " + variant + " cannot be created", e);
         }
     }
 
-    private static void requireKnown(FormatVersion known, @Nullable Object version, String place) {
+    private static void requireKnown(FormatVersion known, @Nullable Object version, String path) {
         if (version instanceof Long number && number > known.value()) {
             throw new IllegalArgumentException("%s has format %d, written by a newer Muster; this one reads up to %d"
-                    .formatted(place, number, known.value()));
+                    .formatted(path, number, known.value()));
         }
     }
 
-    private static Class<?> variant(Class<?> sealed, @Nullable Object name, String place) {
+    private static Class<?> variant(Class<?> sealed, @Nullable Object name, String path) {
         Class<?> variant = RecordShape.variants(sealed).get(String.valueOf(name));
         if (variant == null) {
-            throw new IllegalArgumentException("%s: no %s is called %s".formatted(place, sealed.getSimpleName(), name));
+            throw new IllegalArgumentException("%s: no %s is called %s".formatted(path, sealed.getSimpleName(), name));
         }
         return variant;
     }

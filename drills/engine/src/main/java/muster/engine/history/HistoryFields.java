@@ -190,7 +190,7 @@ final class HistoryFields {
                 return word.ordinal();
             }
         }
-        throw new IllegalArgumentException("unknown word " + TextDictionary.unescaped(bytes, begin, end));
+        throw new IllegalArgumentException("unknown field " + TextDictionary.unescaped(bytes, begin, end));
     }
 
     private int textEnd() {

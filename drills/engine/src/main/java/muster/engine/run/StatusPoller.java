@@ -48,7 +48,7 @@ final class StatusPoller implements AutoCloseable {
         this.clock = clock;
         this.liveStats = liveStats;
         for (Member member : members) {
-            threads.add(Thread.ofVirtual().name("look-" + member.name()).start(() -> watch(member)));
+            threads.add(Thread.ofVirtual().name("status-" + member.name()).start(() -> watch(member)));
         }
     }
 

@@ -107,11 +107,11 @@ perform() {
             require_free
             require_running
             if ! answer=$(connect); then
-                echo "$name: process $pid$unit runs, but $at does not take connections: $answer"
+                echo "$name: process $pid$unit runs, but $at does not accept connections: $answer"
                 exit 1
             fi
             forget_down
-            echo "$name: process $pid$unit runs and takes connections on $at"
+            echo "$name: process $pid$unit runs and accepts connections on $at"
             ;;
         is-paused)
             require_running

@@ -121,12 +121,12 @@ class CodecTest {
     @Test
     void invalidValue_isRefusedWithReason() {
         refused("{\"fromNanos\":1}", "Interval.toNanos is missing");
-        refused("{\"fromNanos\":1,\"toNanos\":2,\"more\":3}", "unknown word [more]");
-        refused("{\"fromNanos\":1,\"toNanos\":\"2\"}", "Interval.toNanos is no long");
+        refused("{\"fromNanos\":1,\"toNanos\":2,\"more\":3}", "unknown field [more]");
+        refused("{\"fromNanos\":1,\"toNanos\":\"2\"}", "Interval.toNanos is not a valid long");
         refused("{\"fromNanos\":2,\"toNanos\":1}", "a span from 2 to 1");
-        refused("[1]", "Interval is no object");
+        refused("[1]", "Interval is not an object");
         refused("{\"fromNanos\":", "invalid JSON");
-        refused("", "nothing there");
+        refused("", "the text is empty");
     }
 
     @Test
@@ -136,7 +136,7 @@ class CodecTest {
             assertThatThrownBy(() -> Codec.read(Interval.class, json))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageMatching(
-                            "invalid JSON at line 2, column .*|Interval.fromNanos is no long|Interval is no object")
+                            "invalid JSON at line 2, column .*|Interval.fromNanos is not a valid long|Interval is not an object")
                     .hasNoCause();
         }
     }

@@ -136,7 +136,7 @@ class OperationListTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"send\":1,\"colour\":\"red\"} | unknown word colour",
+                "{\"send\":1,\"colour\":\"red\"} | unknown field colour",
                 "{\"send\":1} | client is missing",
                 "{\"done\":\"1\"} | done is missing",
                 "{\"send\":99999999999999999999} | 99999999999999999999",

@@ -162,7 +162,7 @@ class ReporterTest {
         assertThat(findings.sentence())
                 .isEqualTo("Writes continued (longest pause 14 ms); every acknowledged write survived.");
         assertThat(findings.exit()).isZero();
-        assertThat(findings.prediction().fits()).isEqualTo("as predicted: no write outage");
+        assertThat(findings.prediction().fits()).isEqualTo("as predicted");
     }
 
     @Test

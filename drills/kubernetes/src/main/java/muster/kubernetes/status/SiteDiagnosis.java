@@ -258,7 +258,7 @@ public final class SiteDiagnosis {
     }
 
     private static String counted(Quorum quorum) {
-        String arithmetic = "%s, %d %s the leader, %d are needed"
+        String arithmetic = "%s, %d %s the leader, quorum %d"
                 .formatted(
                         Quantities.count(quorum.voters(), "voter"),
                         quorum.reachable(),

@@ -103,14 +103,14 @@ start() {
     until_then=$(($(uptime_seconds) + 50))
     until response=$(connect); do
         if [ "$(uptime_seconds)" -ge "$until_then" ]; then
-            echo "$name: $service was started, but etcd does not take connections on $at: ${response:-no answer}; $(log_excerpt)" >&2
+            echo "$name: $service was started, but etcd does not accept connections on $at: ${response:-no answer}; $(log_excerpt)" >&2
             exit 1
         fi
         sleep 0.1
     done
     find_process
     forget_down
-    echo "$name: $service runs${pid:+, process $pid,} and etcd takes connections on $at"
+    echo "$name: $service runs${pid:+, process $pid,} and etcd accepts connections on $at"
 }
 
 # One open port is enough: the API server may use another port.
@@ -202,9 +202,9 @@ case $verb in
         ! same_boot || { echo "$name: has not rebooted since the request" && exit 1; }
         require_free
         require_running
-        response=$(connect) || { echo "$name: $service runs, but $at does not take connections: $response" && exit 1; }
+        response=$(connect) || { echo "$name: $service runs, but $at does not accept connections: $response" && exit 1; }
         forget_down
-        echo "$name: up for $(uptime_seconds) s, process $pid$unit runs, etcd takes connections on $at"
+        echo "$name: up for $(uptime_seconds) s, process $pid$unit runs, etcd accepts connections on $at"
         ;;
     stopped)
         stopped_by_others

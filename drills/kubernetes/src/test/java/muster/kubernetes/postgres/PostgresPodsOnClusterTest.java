@@ -177,7 +177,7 @@ final class PostgresPodsOnClusterTest {
         PostgresGroup group = group("acid");
         assertThat(group.manager()).isEqualTo(PostgresManager.PATRONI);
         assertThat(group.primary()).isEqualTo("acid-0");
-        assertThat(group.findings()).singleElement().asString().contains("leader lock of acid-0 has run out");
+        assertThat(group.findings()).singleElement().asString().contains("leader lock of acid-0 has expired");
     }
 
     @Test

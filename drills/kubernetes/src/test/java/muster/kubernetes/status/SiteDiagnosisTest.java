@@ -119,7 +119,7 @@ final class SiteDiagnosisTest {
         assertThat(status.datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
         assertThat(status.tolerance())
                 .isEqualTo(
-                        "3 voters, 3 follow the leader, 2 are needed: 1 more server may fail; a further failure stops the API, but running pods continue");
+                        "3 voters, 3 follow the leader, quorum 2: 1 more server may fail; a further failure stops the API, but running pods continue");
         assertThat(status.nodes().getFirst().heartbeatSeconds()).isEqualTo(4);
     }
 
@@ -153,7 +153,7 @@ final class SiteDiagnosisTest {
                 .containsExactly("readiness, heartbeats, leases and EtcdIsVoter: no API server answers");
         assertThat(status.nodes()).extracting(SiteStatus.NodeRow::ready).containsOnlyNulls();
         assertThat(status.nodes()).extracting(SiteStatus.NodeRow::member).containsExactly("n1-aa", "n2-aa", "n3-aa");
-        assertThat(status.tolerance()).contains("3 voters, 1 follows the leader, 2 are needed: writes have stopped");
+        assertThat(status.tolerance()).contains("3 voters, 1 follows the leader, quorum 2: writes have stopped");
     }
 
     @Test

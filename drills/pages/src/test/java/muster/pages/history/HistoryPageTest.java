@@ -125,7 +125,7 @@ class HistoryPageTest {
                                 "restore the folder from a copy, or delete it"),
                         new UnreadableRun(
                                 "exams/1.json",
-                                "ExamRecord is no object",
+                                "ExamRecord is not an object",
                                 "restore the file from a copy, or delete it"));
         assertThat(text(Dom.parse(HistoryPage.of(history)), "unreadable"))
                 .contains("etcd-leader-kill/4: report.json: invalid JSON at line 1, column 2. Next: muster report");

@@ -65,7 +65,7 @@ final class PostgresInspectorTest {
                 assertThat(status.servers().getLast().lagBytes()).isZero();
                 assertThat(status.servers().getLast().sync()).isEqualTo("async");
                 assertThat(status.servers().getFirst().slots()).containsExactly("p2 (in use, WAL reserved)");
-                assertThat(status.tolerates()).contains("if p2 is promoted by hand", "is lost");
+                assertThat(status.tolerates()).contains("if p2 is promoted by hand", "can lose");
             });
             assertThat(Codec.writeIndented(inspector.inspect(DEADLINE))).contains("\"primary\" : \"p1\"");
 
