@@ -259,7 +259,7 @@ public final class SiteCommand implements Callable<Integer> {
                 names = "--nodes",
                 split = ",",
                 paramLabel = "NODE",
-                description = "Nodes in which drills may inject faults (default: all).")
+                description = "Nodes on which drills may inject faults (default: all).")
         private List<String> nodes = new ArrayList<>();
 
         @Option(

@@ -35,8 +35,8 @@ final class SalvageTrial {
     private static final String CHECK = "check.sql";
     private static final String NEW = ".new";
 
-    /** The line that {@link #ready} replaces. */
-    static final String NOT_TRIED = SqlText.comment("Not yet tested on a copy of the winner's data.");
+    /** The line that {@link #ready} replaces. Earlier versions wrote it too, so it must not change. */
+    static final String NOT_TRIED = SqlText.comment("Not tried yet on a copy of the winner's data.");
 
     /** A row that refers to an impossible one becomes impossible in the next round. */
     private static final int ROUNDS = 20;

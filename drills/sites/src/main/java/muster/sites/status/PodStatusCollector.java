@@ -138,7 +138,7 @@ public final class PodStatusCollector implements AutoCloseable {
         }
         Optional<PostgresAccess> access = access(group, open);
         if (access.isEmpty()) {
-            unseen.add("status of each server: no credentials were given for it; next: " + credentials(group));
+            unseen.add("status of each server: no credentials were given; next: " + credentials(group));
             return null;
         }
         try {
