@@ -120,7 +120,7 @@ final class NothingIsWrittenTest {
         Typed status = muster("status", "--site", "prod");
         assertThat(status.out()).as(status.err()).contains("K3s v", "3 voters");
         Typed doctor = muster("doctor", "--site", "prod");
-        assertThat(doctor.out()).as(doctor.err()).contains("ssh login as root", "3, an odd number");
+        assertThat(doctor.out()).as(doctor.err()).contains("root access through ssh", "3, an odd number");
         Typed plan = muster("plan", "etcd-leader-kill", "--site", "prod");
         assertThat(plan.exit()).as(plan.err()).isZero();
         assertThat(muster("drills").exit()).isZero();

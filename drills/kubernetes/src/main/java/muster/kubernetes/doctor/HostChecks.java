@@ -32,7 +32,7 @@ public final class HostChecks {
         List<SiteFinding> findings = new ArrayList<>();
         findings.add(
                 checkup.user() == 0
-                        ? SiteFinding.good(host, "access", "ssh login as root")
+                        ? SiteFinding.good(host, "access", "root access through ssh")
                         : SiteFinding.bad(
                                 host,
                                 "access",
