@@ -16,6 +16,7 @@ import muster.cli.context.CliContext;
 import muster.cli.context.Exit;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
+import muster.engine.check.Quantities;
 import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
@@ -97,7 +98,8 @@ public final class RunbookCheckCommand implements Callable<Integer> {
                                     ForeignText.line(each.problem().text()),
                                     ForeignText.line(each.next()))));
             if (found.isEmpty()) {
-                terminal.out().println("%d pages are good.".formatted(pages.size()));
+                terminal.out()
+                        .println("%s checked, no problem found.".formatted(Quantities.count(pages.size(), "page")));
             }
         }
         terminal.out().flush();

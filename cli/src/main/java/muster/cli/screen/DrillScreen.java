@@ -153,8 +153,8 @@ public final class DrillScreen {
     }
 
     private static void faults(StringBuilder screen, Drill drill) {
-        taken(drill).forEach(line -> add(screen, "takes", line));
-        recoveryMethods(drill).forEach(line -> add(screen, "heals", line));
+        taken(drill).forEach(line -> add(screen, "fault", line));
+        recoveryMethods(drill).forEach(line -> add(screen, "recovery", line));
     }
 
     private static List<String> taken(Drill drill) {
