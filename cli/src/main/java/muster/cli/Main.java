@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import muster.cli.context.CliContext;
 import muster.cli.context.ErrorReporter;
-import muster.cli.context.Exit;
 import muster.cli.context.Terminal;
 import muster.cli.context.UncaughtErrors;
-import muster.engine.history.UserException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import picocli.CommandLine;
 
 /** The entry point of the {@code muster} program. */

@@ -1,7 +1,7 @@
 package muster.cli;
 
 import java.util.List;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 
 /** Runs short commands in one process, while the JDK records their classes for the startup cache. The launcher's build starts it. */
 public final class StartupTraining {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;
 import muster.engine.history.JournalEntry;

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;

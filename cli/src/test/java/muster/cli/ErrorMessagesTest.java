@@ -2,72 +2,117 @@ package muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreeScanner;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import muster.catalog.CatalogError;
+import muster.cli.context.CliError;
+import muster.engine.error.EngineError;
+import muster.engine.error.ErrorTemplate;
+import muster.etcd.EtcdError;
+import muster.kubernetes.error.KubernetesError;
+import muster.lab.LabError;
+import muster.pages.error.PageError;
+import muster.postgres.error.PostgresError;
+import muster.sites.error.SiteError;
+import muster.telemetry.error.TelemetryError;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The wording of all error messages, one file for each module in {@code src/test/resources}, so that a changed message can be read among
- * its neighbors. {@code -Dmuster.messages=write} writes the files.
- */
+/** Checks each module's enum of errors: its codes and wording, and what the compiler cannot check about its use. */
 class ErrorMessagesTest {
 
-    private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*\"";
+    static List<Class<? extends ErrorTemplate>> modules() {
+        return List.of(
+                CatalogError.class,
+                CliError.class,
+                EngineError.class,
+                EtcdError.class,
+                KubernetesError.class,
+                LabError.class,
+                PageError.class,
+                PostgresError.class,
+                SiteError.class,
+                TelemetryError.class);
+    }
 
-    private static final Pattern MESSAGE = Pattern.compile(
-            "ErrorMessage\\s*\\.of\\(\\s*\"([^\"]+)\",\\s*(%s(?:\\s*\\+\\s*%s)*)".formatted(TEXT, TEXT));
-
+    /** Renaming a constant can change a code on which scripts rely. {@code -Dmuster.messages=write} writes the files. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cli",
-                "drills/catalog",
-                "drills/engine",
-                "drills/etcd",
-                "drills/kubernetes",
-                "drills/lab",
-                "drills/pages",
-                "drills/postgres",
-                "drills/sites",
-                "drills/telemetry"
-            })
-    void messages_haveReviewedWording(String module) throws IOException {
-        Path reviewed =
-                Path.of("src/test/resources/muster/cli/errors", Path.of(module).getFileName() + ".txt");
-        String now = messages(Path.of("..", module, "src/main/java"));
+    @MethodSource("modules")
+    void codesAndWording_areReviewed(Class<? extends ErrorTemplate> errors) throws IOException {
+        Path reviewed = Path.of("src/test/resources/muster/cli/errors", module(errors) + ".txt");
+        String now = Arrays.stream(errors.getEnumConstants())
+                .map(error -> "%s: %s\n".formatted(error.code(), error.text()))
+                .sorted()
+                .collect(Collectors.joining());
         if ("write".equals(System.getProperty("muster.messages"))) {
             Files.writeString(reviewed, now);
         }
         assertThat(now)
-                .as("the messages of %s; after a review: -Dmuster.messages=write", module)
+                .as("the errors of %s; after a review: -Dmuster.messages=write", module(errors))
                 .isEqualTo(Files.readString(reviewed));
     }
 
-    private static String messages(Path sources) throws IOException {
-        try (Stream<Path> files = Files.walk(sources)) {
-            List<String> lines = files.filter(file -> file.toString().endsWith(".java"))
-                    .flatMap(file -> MESSAGE.matcher(text(file)).results())
-                    .map(found ->
-                            "%s: %s".formatted(found.group(1), found.group(2).replaceAll("\"\\s*\\+\\s*\"", "")))
-                    .distinct()
-                    .sorted()
-                    .toList();
-            return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-        }
+    @ParameterizedTest
+    @MethodSource("modules")
+    void everyError_isUsedWithOneValueForEachParameter(Class<? extends ErrorTemplate> errors) throws IOException {
+        Map<String, Set<Integer>> expected = Arrays.stream(errors.getEnumConstants())
+                .collect(Collectors.toMap(
+                        Object::toString, error -> Set.of(error.parameters().size())));
+
+        assertThat(valueCounts(errors)).containsExactlyInAnyOrderEntriesOf(expected);
     }
 
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Returns, for each constant that the module's sources use, the numbers of values in its calls of {@code with}. */
+    private static Map<String, Set<Integer>> valueCounts(Class<?> errors) throws IOException {
+        Map<String, Set<Integer>> counts = new HashMap<>();
+        TreeScanner<@Nullable Void, @Nullable Void> calls = new TreeScanner<>() {
+            @Override
+            public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void nothing) {
+                if (call.getMethodSelect() instanceof MemberSelectTree method
+                        && method.getIdentifier().contentEquals("with")
+                        && method.getExpression() instanceof MemberSelectTree constant
+                        && constant.getExpression().toString().equals(errors.getSimpleName())) {
+                    counts.computeIfAbsent(constant.getIdentifier().toString(), _ -> new HashSet<>())
+                            .add(call.getArguments().size());
+                }
+                return super.visitMethodInvocation(call, nothing);
+            }
+        };
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        Path module = module(errors).equals("cli") ? Path.of(".") : Path.of("../drills", module(errors));
+        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
+                Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+            List<Path> sources =
+                    files.filter(file -> file.toString().endsWith(".java")).toList();
+            JavacTask task = (JavacTask)
+                    compiler.getTask(null, manager, null, null, null, manager.getJavaFileObjectsFromPaths(sources));
+            for (CompilationUnitTree unit : task.parse()) {
+                calls.scan(unit, null);
+            }
         }
+        return counts;
+    }
+
+    private static String module(Class<?> errors) {
+        return errors.getPackageName().split("\\.", -1)[1];
     }
 }

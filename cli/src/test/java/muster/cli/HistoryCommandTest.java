@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;

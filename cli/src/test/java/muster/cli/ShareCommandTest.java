@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;
 import muster.engine.history.JournalEntry;

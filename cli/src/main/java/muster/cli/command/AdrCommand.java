@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.run.ReportFile;
 import muster.cli.run.RunDecisions;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.AdrFolder;
 import muster.pages.decision.DecisionBasis;
@@ -69,9 +69,7 @@ public final class AdrCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (names.isEmpty()) {
-            throw UserException.usage(
-                    ErrorMessage.of("no-runs-given", "name the runs that measured the options"),
-                    "muster adr postgres-durability");
+            throw UserException.usage(CliError.NO_RUNS_GIVEN.with(), "muster adr postgres-durability");
         }
         RunDecisions decisions = new RunDecisions(context);
         List<DecidingRun> runs = new ArrayList<>();
@@ -79,8 +77,7 @@ public final class AdrCommand implements Callable<Integer> {
             RunFolder run = context.state().find(name);
             if (!Files.exists(run.report("json"))) {
                 throw UserException.usage(
-                        ErrorMessage.of("run-without-report", "%s has no report", name),
-                        Suggestion.of("muster report %s", name));
+                        CliError.RUN_WITHOUT_REPORT.with(name), Suggestion.of("muster report %s", name));
             }
             runs.add(decisions.of(
                     new JudgedRun(context.state().runs().relativize(run.path()).toString(), ReportFile.read(run))));

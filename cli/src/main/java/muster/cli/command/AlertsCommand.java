@@ -13,19 +13,19 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.run.RunFiles;
 import muster.cli.screen.AlertsScreen;
 import muster.cli.screen.LiveLine;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.Report;
 import muster.telemetry.alerts.AlertFinding;
 import muster.telemetry.alerts.AlertReplay;
@@ -91,8 +91,7 @@ public final class AlertsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (server != null && !files.isEmpty()) {
             throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--rules and --prometheus cannot be combined"),
-                    "muster alerts --prometheus http://127.0.0.1:9090");
+                    CliError.RULES_WITH_PROMETHEUS.with(), "muster alerts --prometheus http://127.0.0.1:9090");
         }
         RunFolder run = chosen.find(context);
         PrometheusRules asked = server == null
@@ -148,9 +147,8 @@ public final class AlertsCommand implements Callable<Integer> {
     private static Duration interval(String flag, String text) {
         return DurationFormat.parse(text)
                 .filter(length -> !length.isZero())
-                .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of("invalid-duration", "%s: %s is not a duration such as 15s or 1m", flag, text),
-                        "muster alerts --help"));
+                .orElseThrow(
+                        () -> UserException.usage(CliError.INVALID_DURATION.with(flag, text), "muster alerts --help"));
     }
 
     private List<Path> ownRules() {

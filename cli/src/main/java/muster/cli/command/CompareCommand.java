@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.run.ReportFile;
 import muster.cli.screen.ComparisonScreen;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.engine.report.comparison.StoreComparison;
 import muster.pages.ComparisonPages;
@@ -62,8 +62,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (left == right) {
-            throw UserException.usage(
-                    ErrorMessage.of("same-store-twice", "both stores are the same"), "muster compare postgres etcd");
+            throw UserException.usage(CliError.SAME_STORE_TWICE.with(), "muster compare postgres etcd");
         }
         StoreComparison comparison = StoreComparison.of(left.name(), right.name(), judged(context));
         Terminal terminal = context.terminal();

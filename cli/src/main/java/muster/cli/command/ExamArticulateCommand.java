@@ -10,13 +10,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.exam.ExerciseClock;
 import muster.cli.screen.ExerciseScreen;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.exam.Exercise;
-import muster.engine.history.UserException;
 import muster.engine.report.comparison.StoreComparison;
 import muster.pages.EssayFile;
 import muster.pages.view.ExamView;
@@ -57,8 +57,7 @@ public final class ExamArticulateCommand implements Callable<Integer> {
         List<Exercise> essays = Exercise.essays();
         if (task < 1 || task > essays.size()) {
             throw UserException.usage(
-                    ErrorMessage.of("number-out-of-range", "--task: %d is not between 1 and %d", task, essays.size()),
-                    "muster exam articulate --task 1");
+                    CliError.TASK_OUT_OF_RANGE.with(task, essays.size()), "muster exam articulate --task 1");
         }
         ExerciseClock clock = new ExerciseClock(context, "muster exam articulate");
         Exercise essay = essays.get(task - 1);

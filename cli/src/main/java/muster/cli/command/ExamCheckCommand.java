@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.exam.ExamRecord;
 import muster.engine.exam.Grade;
 import muster.engine.exam.Grader;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.telemetry.timeline.ServerLogs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,8 +72,7 @@ public final class ExamCheckCommand implements Callable<Integer> {
         try (Stream<Path> files = Files.exists(exams) ? Files.list(exams) : Stream.of()) {
             return files.filter(each -> each.toString().endsWith(".json"))
                     .max(Comparator.naturalOrder())
-                    .orElseThrow(() ->
-                            new UserException(ErrorMessage.of("no-exam", "there is no exam to check"), "muster exam"));
+                    .orElseThrow(() -> new UserException(CliError.NO_EXAM.with(), "muster exam"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -83,12 +82,9 @@ public final class ExamCheckCommand implements Callable<Integer> {
         try {
             return Codec.read(ExamRecord.class, Files.readString(result));
         } catch (IOException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("exam-unreadable", "%s cannot be read", result), Suggestion.of("ls -l %s", result));
+            throw UserException.usage(CliError.EXAM_UNREADABLE.with(result), Suggestion.of("ls -l %s", result));
         } catch (IllegalArgumentException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("exam-unreadable", "%s is not the result of an exam: %s", result, e.getMessage()),
-                    "muster exam check");
+            throw UserException.usage(CliError.NOT_AN_EXAM_RESULT.with(result, e.getMessage()), "muster exam check");
         }
     }
 
@@ -99,10 +95,7 @@ public final class ExamCheckCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {
-            throw new UserException(
-                    ErrorMessage.of("exam-evidence-missing", "this exam cannot be graded again: %s", e.getMessage()),
-                    "muster exam",
-                    e);
+            throw new UserException(CliError.EXAM_EVIDENCE_MISSING.with(e.getMessage()), "muster exam", e);
         }
     }
 }

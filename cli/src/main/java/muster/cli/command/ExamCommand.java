@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.exam.ExamCluster;
 import muster.cli.exam.ExamSession;
@@ -14,10 +15,9 @@ import muster.cli.exam.SiteExam;
 import muster.cli.flags.OutputFlags;
 import muster.cli.run.LabSession;
 import muster.cli.screen.ExamScreen;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.exam.ExamRecord;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.pages.ExamPages;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -78,9 +78,7 @@ public final class ExamCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (minutes < 1 || minutes > LONGEST) {
-            throw UserException.usage(
-                    ErrorMessage.of("number-out-of-range", "--minutes: %d is not between 1 and %d", minutes, LONGEST),
-                    "muster exam --minutes 20");
+            throw UserException.usage(CliError.MINUTES_OUT_OF_RANGE.with(minutes, LONGEST), "muster exam --minutes 20");
         }
         Duration length = Duration.ofMinutes(minutes);
         return site == null

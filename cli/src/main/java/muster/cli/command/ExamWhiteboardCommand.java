@@ -2,10 +2,10 @@ package muster.cli.command;
 
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
 import muster.cli.context.Terminal;
 import muster.cli.exam.ExerciseClock;
 import muster.cli.screen.ExerciseScreen;
+import muster.engine.error.Exit;
 import muster.engine.exam.Exercise;
 import picocli.CommandLine.Command;
 

@@ -3,7 +3,7 @@ package muster.cli.command;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.engine.error.Exit;
 import muster.sites.cleanup.DrillHalt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.screen.HistoryScreen;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.pages.history.ErrorBudget;
 import muster.pages.history.HistoryFiles;
 import muster.pages.history.HistoryPage;
@@ -96,17 +96,14 @@ public final class HistoryCommand implements Callable<Integer> {
     private Optional<ErrorBudget> budget() {
         if (days < 1 || days > LONGEST_WINDOW) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "number-out-of-range", "--window-days: %d is not between 1 and %d", days, LONGEST_WINDOW),
+                    CliError.WINDOW_OUT_OF_RANGE.with(days, LONGEST_WINDOW),
                     "muster history --slo 99.9 --window-days 30");
         }
         if (slo.isEmpty()) {
             return Optional.empty();
         }
         if (!PERCENT.matcher(slo).matches() || Double.parseDouble(slo.replace("%", "")) <= 0) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-percentage", "--slo: %s is not a percentage above 0 and below 100", slo),
-                    "muster history --slo 99.9");
+            throw UserException.usage(CliError.INVALID_PERCENTAGE.with(slo), "muster history --slo 99.9");
         }
         return Optional.of(new ErrorBudget(Double.parseDouble(slo.replace("%", "")), days));
     }

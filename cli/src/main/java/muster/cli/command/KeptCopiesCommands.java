@@ -4,7 +4,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.InteractiveProgram;
 import muster.cli.context.Terminal;
 import muster.cli.context.TerminalPrompt;
@@ -12,11 +12,11 @@ import muster.cli.flags.OutputFlags;
 import muster.cli.flags.ReconciledServerFlags;
 import muster.cli.screen.Paragraph;
 import muster.cli.screen.TextTable;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.ByteSize;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.sites.recovery.KeptCopies;
 import muster.sites.recovery.KeptCopies.KeptCopy;
 import muster.sites.recovery.ReconciledServers;
@@ -201,11 +201,7 @@ public final class KeptCopiesCommands {
                                         .formatted(ByteSize.describe(found.bytes()), found.server(), found.name()));
                 if (!found.name().equals(typed)) {
                     throw UserException.usage(
-                            ErrorMessage.of(
-                                    "deletion-not-confirmed",
-                                    "the copy %s of %s was not deleted, because it was not confirmed",
-                                    found.name(),
-                                    found.server()),
+                            CliError.DELETION_NOT_CONFIRMED.with(found.name(), found.server()),
                             Suggestion.of("add --confirm %s", found.name()));
                 }
                 copies.delete(found);

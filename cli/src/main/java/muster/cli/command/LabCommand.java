@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.InteractiveProgram;
 import muster.cli.context.Terminal;
 import muster.cli.flags.K3sFlags;
@@ -18,10 +18,10 @@ import muster.cli.flags.OutputFlags;
 import muster.cli.run.LabUpProgress;
 import muster.cli.screen.K3sLabScreen;
 import muster.cli.screen.LabScreen;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.engine.run.StateLock;
 import muster.lab.Lab;
 import muster.lab.LabSpec;
@@ -128,8 +128,7 @@ public final class LabCommand implements Callable<Integer> {
                 return;
             }
             if (!Ledger.openIn(context.state().ledger()).isEmpty()) {
-                throw UserException.unrecovered(
-                        ErrorMessage.of("open-faults", "a drill has left faults open"), "muster heal", null);
+                throw UserException.unrecovered(CliError.OPEN_FAULTS.with(), "muster heal", null);
             }
             for (String line : lab.startStopped()) {
                 context.terminal().err().println(line);

@@ -10,9 +10,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.cli.context.CliError;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.pages.history.HistoryFiles;
 import muster.pages.history.LogFile;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +68,7 @@ public final class LogCommand implements Callable<Integer> {
         try {
             return LocalDate.parse(week + "-1", DateTimeFormatter.ISO_WEEK_DATE);
         } catch (DateTimeException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-week", "--week: %s is not a week", week), "muster log --week 2026-W51");
+            throw UserException.usage(CliError.INVALID_WEEK.with(week), "muster log --week 2026-W51");
         }
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
@@ -14,10 +15,9 @@ import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
 import muster.cli.run.SiteSession;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.lab.LabSite;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,22 +86,15 @@ public final class ObserveCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         // A real cluster would be overloaded, and a longer run would fill etcd's quota.
         if (throughput && (site != null || duration != null)) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "flags-exclude-each-other",
-                            "--throughput runs for 5 s in the lab, and cannot be combined with --site or --for"),
-                    "muster observe --throughput");
+            throw UserException.usage(CliError.THROUGHPUT_WITH_SITE.with(), "muster observe --throughput");
         }
         String length = Objects.requireNonNullElse(duration, throughput ? "5s" : "30s");
         Duration watched = DurationFormat.parse(length)
                 .filter(parsed -> !parsed.isZero() && parsed.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of("invalid-duration", "--for: %s is not a duration between 1s and 30m", length),
-                        "muster observe --for 30s"));
+                        CliError.INVALID_OBSERVATION_LENGTH.with(length), "muster observe --for 30s"));
         if (!LabSite.STORES.contains(store)) {
-            throw UserException.usage(
-                    ErrorMessage.of("unknown-store", "--store: %s is not etcd or postgres", store),
-                    "muster observe --store postgres");
+            throw UserException.usage(CliError.UNKNOWN_STORE.with(store), "muster observe --store postgres");
         }
         Drill drill = (throughput ? Observation.THROUGHPUT : Observation.OBSERVE).drill(watched, store, List.of());
         DrillCommandRunner drillRunner =

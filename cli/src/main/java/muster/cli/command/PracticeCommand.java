@@ -3,11 +3,11 @@ package muster.cli.command;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.exam.LabPractice;
 import muster.cli.exam.SitePractice;
 import muster.cli.run.LabSession;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.sites.exam.SiteIncidents;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,13 +63,10 @@ public final class PracticeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (level < 1 || level > SiteIncidents.LEVELS) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "number-out-of-range", "--level: %d is not between 1 and %d", level, SiteIncidents.LEVELS),
-                    "muster practice --level 2");
+                    CliError.LEVEL_OUT_OF_RANGE.with(level, SiteIncidents.LEVELS), "muster practice --level 2");
         }
         if (!context.terminal().answers()) {
-            throw UserException.usage(
-                    ErrorMessage.of("terminal-needed", "muster practice needs a terminal"), "start it in a terminal");
+            throw UserException.usage(CliError.PRACTICE_NEEDS_TERMINAL.with(), "start it in a terminal");
         }
         long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
         return site == null

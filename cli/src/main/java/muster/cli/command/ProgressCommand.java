@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.screen.TextTable;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.pages.history.HistoryFiles;
 import muster.pages.progress.ManualTicks;
 import muster.pages.progress.StudyItem;
@@ -77,9 +77,7 @@ public final class ProgressCommand implements Callable<Integer> {
                     context.state().runbooks()));
             for (Path folder : notes) {
                 if (!Files.isDirectory(folder)) {
-                    throw UserException.usage(
-                            ErrorMessage.of("no-such-directory", "--notes: %s is not a folder", folder),
-                            "muster progress");
+                    throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with(folder), "muster progress");
                 }
                 folders.add(folder);
             }
@@ -123,9 +121,7 @@ public final class ProgressCommand implements Callable<Integer> {
                 .filter(item -> item.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-item",
-                                "no item is called %s. The items: %s",
+                        CliError.UNKNOWN_ITEM.with(
                                 id,
                                 Arrays.stream(StudyItem.values())
                                         .map(StudyItem::id)

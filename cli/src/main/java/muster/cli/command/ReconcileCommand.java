@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.ReconciledServerFlags;
@@ -17,15 +17,15 @@ import muster.cli.reconcile.WinnerSelection;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
 import muster.cli.screen.SplitBrainScreen;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.CodedException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.run.LeaseRenewer;
 import muster.engine.run.StateLock;
 import muster.postgres.RunAcknowledgements;
@@ -249,9 +249,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     private void requireSame(ReconciledServers servers, StepJournal journal) {
         if (!servers.id().equals(journal.begun().instanceId())) {
             throw UserException.unrecovered(
-                    ErrorMessage.of(
-                            "reconciliation-incomplete",
-                            "another reconciliation is incomplete: that of %s",
+                    CliError.ANOTHER_RECONCILIATION_INCOMPLETE.with(
                             journal.begun().loser()),
                     Suggestion.of(
                             "%s",
@@ -315,21 +313,15 @@ public final class ReconcileCommand implements Callable<Integer> {
             }
             int exit = exit(verification, lost);
             return exit == Exit.OK && journal.untried() ? Exit.UNDECIDED : exit;
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             if (journal.done(ReconcileStep.SALVAGE).isEmpty()) {
                 giveUp(journal, e);
-                throw e instanceof UserException operator
-                                && !operator.usage()
-                                && operator.interruption().isEmpty()
+                throw e instanceof UserException operator && !operator.usage() && !operator.signalled()
                         ? operator.withRemedy(next(servers, e))
                         : e;
             }
             throw UserException.unrecovered(
-                    ErrorMessage.of(
-                            "reconciliation-incomplete",
-                            "the reconciliation of %s is incomplete: %s",
-                            journal.begun().loser(),
-                            e.getMessage()),
+                    CliError.RECONCILIATION_INCOMPLETE.with(journal.begun().loser(), e.getMessage()),
                     next(servers, e),
                     e);
         }

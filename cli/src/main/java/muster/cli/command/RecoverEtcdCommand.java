@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.flags.RecoveryFlags;
 import muster.cli.screen.RecoveryScreen;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.CodedException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
 import muster.engine.run.LeaseRenewer;
 import muster.engine.run.StateLock;
 import muster.kubernetes.NodeAccess;
@@ -227,7 +227,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
     private static void requireServer(String node, List<RecoverableServer> servers) {
         if (servers.stream().noneMatch(server -> server.node().equals(node))) {
             throw UserException.usage(
-                    ErrorMessage.of("unknown-server", "--lost: %s is not one of the servers", node),
+                    CliError.UNKNOWN_SERVER.with(node),
                     Suggestion.list(
                             servers.stream().map(RecoverableServer::node).toList()));
         }
@@ -260,13 +260,9 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                                     recoveryResult,
                                     context.shorten(journal.folder().resolve(EtcdRecovery.LOST))));
             return Exit.OK;
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             throw UserException.unrecovered(
-                    ErrorMessage.of(
-                            "recovery-incomplete",
-                            "the recovery of %s is incomplete: %s",
-                            journal.begun().site(),
-                            e.getMessage()),
+                    CliError.RECOVERY_INCOMPLETE.with(journal.begun().site(), e.getMessage()),
                     Suggestion.of("fix that, then: %s", OpenRecovery.command(journal.begun())),
                     e);
         }
@@ -278,11 +274,7 @@ public final class RecoverEtcdCommand implements Callable<Integer> {
                 confirm == null ? new TerminalPrompt(context).ask("Type %s to continue: ".formatted(name)) : confirm;
         if (typed == null || !recoverable.isNamed(typed)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "recovery-not-confirmed",
-                            "the recovery stops the cluster and rebuilds it from one server. To confirm, type %s%s",
-                            name,
-                            typed == null ? "" : " (got \"%s\")".formatted(typed)),
+                    CliError.RECOVERY_NOT_CONFIRMED.with(name, typed == null ? "" : " (got \"%s\")".formatted(typed)),
                     Suggestion.of("%s --confirm %s", recoverable.command(), name));
         }
     }

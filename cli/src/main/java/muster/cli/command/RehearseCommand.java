@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.rehearsal.AttendedRehearsal;
 import muster.cli.rehearsal.GuidedRehearsal;
@@ -21,10 +21,10 @@ import muster.cli.rehearsal.SitePageServers;
 import muster.cli.rehearsal.UnattendedRehearsal;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.SiteSession;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.history.UserException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.pages.runbook.PageAddresses;
 import muster.pages.runbook.PageCommand;
@@ -109,9 +109,7 @@ public final class RehearseCommand implements Callable<Integer> {
         Drill drill = sourced.drill();
         if (!SiteKind.of(drill).contains(SiteKind.lab)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "drill-needs-k3s", "%s needs K3s, and cannot be rehearsed in the lab", drill.name()),
-                    Suggestion.of("muster runbook %s", drill.name()));
+                    CliError.DRILL_NEEDS_K3S.with(drill.name()), Suggestion.of("muster runbook %s", drill.name()));
         }
         Lab lab = Lab.require(context.state().lab());
         String text = RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE);

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
@@ -17,11 +18,10 @@ import muster.cli.run.RunFiles;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.CheckFigures;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.telemetry.trace.TraceCollector;
@@ -99,9 +99,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .filter(verdict -> verdict.check().equals(explain))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-check",
-                                "this run has no check %s. Its checks: %s",
+                        CliError.UNKNOWN_CHECK.with(
                                 explain,
                                 String.join(
                                         ", ",

@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
 import muster.cli.context.Terminal;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
+import muster.engine.error.CodedException;
+import muster.engine.error.Exit;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
 import muster.engine.run.HaltFlag;
 import muster.sites.cleanup.HaltableSites;
 import picocli.CommandLine.Command;
@@ -57,7 +56,7 @@ public final class ResumeCommand implements Callable<Integer> {
             site.prepare(node);
             Shell.Result result = new NodeGuard(site, node).resume();
             return result.ok() ? Optional.empty() : Optional.of(result.describe());
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.engine.check.Quantities;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookCheck.Problem;
 import muster.pages.runbook.RunbookFile;
@@ -77,8 +77,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
             pages.addAll(pagesAt(path));
         }
         if (pages.isEmpty()) {
-            throw UserException.usage(
-                    ErrorMessage.of("no-pages", "there is no runbook page to check"), "muster runbook --out DIR");
+            throw UserException.usage(CliError.NO_PAGES.with(), "muster runbook --out DIR");
         }
         List<FileProblem> found = new ArrayList<>();
         for (Path page : pages) {
@@ -118,10 +117,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
         try {
             return Files.readString(page);
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("page-unreadable", "%s cannot be read as text", page),
-                    Suggestion.of("muster runbook check"),
-                    e);
+            throw new UserException(CliError.PAGE_UNREADABLE.with(page), Suggestion.of("muster runbook check"), e);
         }
     }
 

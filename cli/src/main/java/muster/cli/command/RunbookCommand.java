@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.history.UserException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.pages.runbook.PageAddresses;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
@@ -62,9 +62,7 @@ public final class RunbookCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (site != null && kind != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--site and --for cannot be combined"),
-                    "leave out --for");
+            throw UserException.usage(CliError.SITE_WITH_FOR.with(), "leave out --for");
         }
         if (name != null) {
             Drill drill = context.drills().find(name).drill();
@@ -78,9 +76,7 @@ public final class RunbookCommand implements Callable<Integer> {
             return Exit.OK;
         }
         if (out == null) {
-            throw UserException.usage(
-                    ErrorMessage.of("no-drill-given", "name a drill, or a directory for all pages"),
-                    "muster runbook etcd-leader-kill");
+            throw UserException.usage(CliError.NO_DRILL_GIVEN.with(), "muster runbook etcd-leader-kill");
         }
         all(new RunbookFolder(out));
         return Exit.OK;
@@ -116,11 +112,7 @@ public final class RunbookCommand implements Callable<Integer> {
         SiteKind asked = chosen();
         if (asked != null && !SiteKind.of(drill).contains(asked)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "no-page-for-this-site",
-                            "%s needs K3s, and has no page for %s",
-                            drill.name(),
-                            asked.title(drill)),
+                    CliError.NO_PAGE_FOR_THIS_SITE.with(drill.name(), asked.title(drill)),
                     Suggestion.of("muster runbook %s", drill.name()));
         }
         SiteKind chosen = asked == null ? SiteKind.defaultFor(drill) : asked;
@@ -150,7 +142,7 @@ public final class RunbookCommand implements Callable<Integer> {
 
     private static UserException unwritable(RunbookFolder folder, IOException cause) {
         return new UserException(
-                ErrorMessage.of("file-not-written", "cannot write to %s: %s", folder.path(), cause.getMessage()),
+                CliError.FOLDER_NOT_WRITTEN.with(folder.path(), cause.getMessage()),
                 "muster runbook --out /tmp/runbooks",
                 cause);
     }

@@ -4,17 +4,17 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.run.ReportFile;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.Findings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +93,7 @@ public final class RunsCommand implements Callable<Integer> {
             RunFolder run = chosen.find(context);
             if (!Files.exists(run.report("json"))) {
                 throw new UserException(
-                        ErrorMessage.of("run-without-report", "%s has no report", chosen.name()),
+                        CliError.RUN_WITHOUT_REPORT.with(chosen.name()),
                         Suggestion.of("muster report %s", chosen.name()));
             }
             Findings findings = ReportFile.read(run);

@@ -2,12 +2,12 @@ package muster.cli.command;
 
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.flags.ReconciledServerFlags;
 import muster.cli.reconcile.ReconcileProgress;
 import muster.cli.screen.LiveLine;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.run.StateLock;
 import muster.postgres.reconcile.AcknowledgementLookup;
 import muster.postgres.reconcile.Reconciliation;
@@ -62,10 +62,7 @@ public final class SalvageTrialCommand implements Callable<Integer> {
                         .orElseThrow(SalvageTrialCommand::nothing)) {
             if (!servers.id().equals(journal.begun().instanceId())) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "the reconciliation %s belongs to other servers",
-                                journal.begun().name()),
+                        CliError.ANOTHER_CLUSTER.with(journal.begun().name()),
                         "name its servers, as in muster reconcile --site NAME try");
             }
             try (LiveLine line = reconcile.liveLine()) {
@@ -82,7 +79,6 @@ public final class SalvageTrialCommand implements Callable<Integer> {
     }
 
     private static UserException nothing() {
-        return UserException.usage(
-                ErrorMessage.of("no-untried-salvage", "there is no untested salvage"), "muster reconcile list");
+        return UserException.usage(CliError.NO_UNTRIED_SALVAGE.with(), "muster reconcile list");
     }
 }

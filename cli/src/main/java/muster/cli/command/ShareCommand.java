@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.flags.RunParameter;
 import muster.cli.run.RunFiles;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.pages.markup.PageFile;
 import muster.pages.share.IdentifierKind;
 import muster.pages.share.SharedReport;
@@ -73,7 +73,7 @@ public final class ShareCommand implements Callable<Integer> {
         try {
             if (!overwrite && Files.exists(file)) {
                 throw new UserException(
-                        ErrorMessage.of("file-exists", "%s already exists", file),
+                        CliError.FILE_EXISTS.with(file),
                         Suggestion.of("muster share %s --out %s --overwrite", chosen.name(), file));
             }
             write(file, page(shared(run)));
@@ -132,9 +132,7 @@ public final class ShareCommand implements Callable<Integer> {
             PageFile.put(file.toAbsolutePath(), page);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("file-not-written", "cannot write %s: %s", file, e.getMessage()),
-                    "muster share --out /tmp/report.html",
-                    e);
+                    CliError.FILE_NOT_WRITTEN.with(file, e.getMessage()), "muster share --out /tmp/report.html", e);
         }
     }
 }

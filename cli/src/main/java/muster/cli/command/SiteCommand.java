@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.HostFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.SiteFlags;
 import muster.cli.screen.SiteListScreen;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.SiteSnapshot;
@@ -111,13 +111,12 @@ public final class SiteCommand implements Callable<Integer> {
             SiteRegistry.requireName(name);
             if (SiteContext.K3S_LAB.equals(name)) {
                 throw UserException.usage(
-                        ErrorMessage.of("site-name-reserved", "the name %s is reserved for the K3s lab", name),
+                        CliError.SITE_NAME_RESERVED.with(name),
                         "muster site add prod --kubeconfig FILE --context NAME");
             }
             if (cli.sites().registry().has(name)) {
                 throw UserException.usage(
-                        ErrorMessage.of("site-exists", "site %s already exists", name),
-                        Suggestion.of("muster site remove %s", name));
+                        CliError.SITE_EXISTS.with(name), Suggestion.of("muster site remove %s", name));
             }
             SiteFlags.requireOneAccess(ssh, agent);
             @Nullable
@@ -125,9 +124,7 @@ public final class SiteCommand implements Callable<Integer> {
             if (hosts.given()) {
                 if (kubeconfig != null || context != null || agent) {
                     throw UserException.usage(
-                            ErrorMessage.of(
-                                    "flags-exclude-each-other",
-                                    "--kubeconfig, --context and --agent cannot be combined with --etcd and --postgres"),
+                            CliError.CLUSTER_FLAGS_WITH_HOST_FLAGS.with(),
                             "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
                 }
                 HostRegistration.AddedSite added =
@@ -137,9 +134,7 @@ public final class SiteCommand implements Callable<Integer> {
             }
             if (kubeconfig == null || context == null) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "no-servers-given",
-                                "a K3s cluster needs --kubeconfig and --context; plain hosts need --etcd or --postgres"),
+                        CliError.SITE_WITHOUT_SERVERS.with(),
                         Suggestion.of("muster site add %s --kubeconfig FILE --context NAME", name));
             }
             return cluster(Kubeconfig.read(kubeconfig.toAbsolutePath().normalize(), context), context, configuration);
@@ -151,7 +146,7 @@ public final class SiteCommand implements Callable<Integer> {
                 SiteSnapshot snapshot = collector.survey();
                 if (snapshot.api() == null) {
                     throw new UserException(
-                            ErrorMessage.of("site-not-added", "cannot add %s: %s", name, snapshot.apiDescription()),
+                            CliError.SITE_NOT_ADDED.with(name, snapshot.apiDescription()),
                             Suggestion.of(
                                     "kubectl --kubeconfig %s --context %s version; if etcd has lost quorum: %s",
                                     read.file(), context, UnregisteredCluster.suggestion(List.of())));
@@ -308,12 +303,7 @@ public final class SiteCommand implements Callable<Integer> {
             for (String node : nodes) {
                 if (!known.contains(node)) {
                     throw UserException.usage(
-                            ErrorMessage.of(
-                                    "unknown-node",
-                                    "%s has no node %s. Nodes: %s",
-                                    name,
-                                    node,
-                                    String.join(", ", known)),
+                            CliError.UNKNOWN_NODE.with(name, node, String.join(", ", known)),
                             Suggestion.of("muster site show %s", name));
                 }
             }
@@ -322,8 +312,7 @@ public final class SiteCommand implements Callable<Integer> {
         private void requireHours() {
             if (hours != null && !SiteFaultPolicy.isTimeRange(hours)) {
                 throw UserException.usage(
-                        ErrorMessage.of("invalid-hours", "--hours: %s is not a time range", hours),
-                        "use a range such as --hours 09:00-17:00");
+                        CliError.INVALID_HOURS.with(hours), "use a range such as --hours 09:00-17:00");
             }
         }
     }

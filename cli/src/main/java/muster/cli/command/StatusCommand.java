@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.flags.ClusterSelection;
 import muster.cli.flags.EndpointFlags;
 import muster.cli.flags.ScrapeFlag;
@@ -14,10 +15,9 @@ import muster.cli.flags.ServerFlags;
 import muster.cli.flags.SiteFlags;
 import muster.cli.status.StatusFormat;
 import muster.cli.status.StatusWatch;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.etcd.EtcdAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.sites.registry.SiteEntry;
@@ -98,14 +98,12 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (scrape.address() != null && !watch) {
             throw UserException.usage(
-                    ErrorMessage.of("flag-needs-another", "--serve-metrics needs --watch"),
-                    "muster status --watch --serve-metrics 127.0.0.1:9464");
+                    CliError.SERVE_METRICS_NEEDS_WATCH.with(), "muster status --watch --serve-metrics 127.0.0.1:9464");
         }
         Duration deadline = DurationFormat.parse(timeout)
                 .filter(duration -> !duration.isZero() && duration.compareTo(LONGEST) <= 0)
-                .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of("invalid-duration", "--timeout: %s is not a duration up to 1m", timeout),
-                        "muster status --timeout 3s"));
+                .orElseThrow(() ->
+                        UserException.usage(CliError.INVALID_TIMEOUT.with(timeout), "muster status --timeout 3s"));
         List<StatusSource> sources = sources();
         try {
             return new StatusWatch(context, format, sources, deadline, scrape.address()).show(watch);
@@ -118,16 +116,12 @@ public final class StatusCommand implements Callable<Integer> {
         boolean members = endpoints.given() || servers.given();
         if (site.given()) {
             if (members) {
-                throw UserException.usage(
-                        ErrorMessage.of(
-                                "flags-exclude-each-other", "a site cannot be combined with --endpoints or --servers"),
-                        "muster status --site NAME");
+                throw UserException.usage(CliError.SITE_WITH_ENDPOINTS.with(), "muster status --site NAME");
             }
             return sites();
         }
         if (credentialsFor != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("flag-needs-another", "--statefulset needs --site"), "add --site NAME");
+            throw UserException.usage(CliError.STATEFULSET_NEEDS_SITE.with(), "add --site NAME");
         }
         if (members) {
             return List.of(StatusSource.addresses(
@@ -144,9 +138,7 @@ public final class StatusCommand implements Callable<Integer> {
     private List<StatusSource> sites() {
         List<SiteFlags> selected = site.each();
         if (selected.size() > 1 && credentialsFor != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("one-site-only", "--statefulset needs exactly one --site"),
-                    "remove the other sites");
+            throw UserException.usage(CliError.STATEFULSET_NEEDS_ONE_SITE.with(), "remove the other sites");
         }
         List<StatusSource> sources = new ArrayList<>();
         boolean complete = false;
@@ -167,10 +159,7 @@ public final class StatusCommand implements Callable<Integer> {
         Optional<SiteEntry> hosts = one.hosts(context);
         if (hosts.isPresent() && credentialsFor != null) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "pods-need-k3s",
-                            "--statefulset needs a K3s cluster; %s consists of plain hosts",
-                            hosts.get().name()),
+                    CliError.PODS_NEED_K3S.with(hosts.get().name()),
                     Suggestion.of("muster status --site %s", hosts.get().name()));
         }
         return hosts.isPresent()

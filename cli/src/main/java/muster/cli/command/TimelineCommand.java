@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
-import muster.cli.context.Exit;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.screen.TimelineScreen;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.telemetry.timeline.EventTimeline;
 import muster.telemetry.timeline.RunTimeline;
 import muster.telemetry.timeline.ServerLogs;
@@ -84,7 +84,7 @@ public final class TimelineCommand implements Callable<Integer> {
             Files.writeString(file, ShivizLog.of(timeline));
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("file-not-written", "cannot write %s: %s", file, e.getMessage()),
+                    CliError.FILE_NOT_WRITTEN.with(file, e.getMessage()),
                     Suggestion.of("muster timeline %s --shiviz /tmp/run.log", chosen.name()),
                     e);
         }

@@ -7,16 +7,17 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import muster.catalog.shape.SpellingSuggestion;
 import muster.cli.screen.Paragraph;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.Event;
-import muster.engine.history.ForeignText;
+import muster.engine.error.CodedException;
+import muster.engine.error.ErrorMessage;
+import muster.engine.error.Exit;
 import muster.engine.history.Passwords;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -59,11 +60,8 @@ public final class ErrorReporter
             }
         }
         message = Passwords.hide(message);
-        printError(
-                "usage",
-                near.isEmpty() ? message : message + "; did you mean " + String.join(" or ", near) + "?",
-                Passwords.hide(next),
-                Exit.USAGE);
+        String text = near.isEmpty() ? message : message + "; did you mean " + String.join(" or ", near) + "?";
+        printError(CliError.USAGE.with(text), Passwords.hide(next), Exit.USAGE);
         return Exit.USAGE;
     }
 
@@ -83,32 +81,30 @@ public final class ErrorReporter
 
     @Override
     public int handleExecutionException(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
-        int code = code(e);
-        switch (e) {
-            case UserException operator ->
-                printError(operator.code(), String.valueOf(operator.getMessage()), operator.remedy(), code);
-            case ClusterException cluster ->
-                printError(cluster.code(), String.valueOf(cluster.getMessage()), "muster status", code);
-            default -> {
-                return defect(e);
-            }
+        if (!(e instanceof CodedException coded)) {
+            return defect(e);
         }
-        trace(e);
-        return code;
+        printError(coded.error(), coded.remedy(), coded.exit());
+        if (debug) {
+            e.printStackTrace(terminal.err());
+        }
+        return coded.exit();
     }
 
     /** Reports an internal error or a lack of memory, and returns {@link Exit#DEFECT}. */
     public int defect(Throwable error) {
         if (outOfMemory(error) != null) {
-            printError("out-of-memory", reason(error), "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments), Exit.DEFECT);
+            printError(
+                    CliError.OUT_OF_MEMORY.with(reason(error)),
+                    "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments),
+                    Exit.DEFECT);
             if (debug) {
                 error.printStackTrace(terminal.err());
             }
             return Exit.DEFECT;
         }
         printError(
-                "internal-error",
-                reason(error),
+                CliError.INTERNAL_ERROR.with(reason(error)),
                 "run the command again with --debug and report its output",
                 Exit.DEFECT);
         error.printStackTrace(terminal.err());
@@ -134,23 +130,12 @@ public final class ErrorReporter
         return null;
     }
 
-    private static int code(Exception e) {
-        return switch (e) {
-            case UserException operator when operator.unrecovered() -> Exit.UNRECOVERED;
-            case UserException operator when operator.usage() -> Exit.USAGE;
-            case UserException operator ->
-                operator.interruption().map(Event.Interrupted::exit).orElse(Exit.COULD_NOT_START);
-            case ClusterException cluster -> Exit.COULD_NOT_START;
-            default -> Exit.DEFECT;
-        };
-    }
-
-    private void printError(String code, String message, String remedy, int exit) {
+    private void printError(ErrorMessage error, String remedy, int exit) {
         if (json) {
-            terminal.out().println(object(code, message, remedy, exit));
+            terminal.out().println(object(error, remedy, exit));
             return;
         }
-        List<String> lines = message.lines().toList();
+        List<String> lines = error.text().lines().toList();
         terminal.err().println(terminal.errStyle().bad("muster: ") + fold(lines.getFirst(), 8));
         lines.stream().skip(1).forEach(line -> terminal.err().println("        " + line));
         terminal.err().println("        next: " + remedy);
@@ -160,18 +145,17 @@ public final class ErrorReporter
         return String.join("\n" + " ".repeat(indent), Paragraph.wrap(text, Paragraph.COLUMNS - indent));
     }
 
-    private void trace(Exception e) {
-        if (debug) {
-            e.printStackTrace(terminal.err());
-        }
-    }
-
-    private static String object(String code, String message, String remedy, int exit) {
+    private static String object(ErrorMessage error, String remedy, int exit) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = new JsonFactory().createGenerator(text)) {
             generator.writeStartObject();
-            generator.writeStringField("error", message);
-            generator.writeStringField("code", code);
+            generator.writeStringField("error", error.text());
+            generator.writeStringField("code", error.template().code());
+            generator.writeObjectFieldStart("arguments");
+            for (Map.Entry<String, String> argument : error.arguments().entrySet()) {
+                generator.writeStringField(argument.getKey(), argument.getValue());
+            }
+            generator.writeEndObject();
             generator.writeStringField("next", remedy);
             generator.writeNumberField("exit", exit);
             generator.writeEndObject();

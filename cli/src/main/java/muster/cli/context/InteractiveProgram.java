@@ -5,9 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** Runs a program with this process's terminal. */
 public final class InteractiveProgram {
@@ -53,9 +52,7 @@ public final class InteractiveProgram {
         } catch (IOException e) {
             String name = program.command().getFirst();
             throw new UserException(
-                    ErrorMessage.of("program-not-started", "cannot run %s: %s", name, e.getMessage()),
-                    Suggestion.of("install %s", name),
-                    e);
+                    CliError.PROGRAM_NOT_STARTED.with(name, e.getMessage()), Suggestion.of("install %s", name), e);
         }
     }
 }

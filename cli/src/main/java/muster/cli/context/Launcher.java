@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.lab.CurrentProcess;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +55,7 @@ public final class Launcher {
             var _ = InteractiveProgram.run(command);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-not-started",
-                            "cannot start a lab in %s: %s",
-                            context.state().path(),
-                            e.getMessage()),
+                    CliError.LAB_NOT_STARTED.with(context.state().path(), e.getMessage()),
                     "set MUSTER_STATE_HOME to a folder that you can write",
                     e);
         }
@@ -83,9 +78,7 @@ public final class Launcher {
      */
     public void install(List<String> servers) throws InterruptedException {
         if (INSTALL != null && InteractiveProgram.run(script("install", INSTALL, String.join(" ", servers))) != 0) {
-            throw new UserException(
-                    ErrorMessage.of("packages-missing", "the lab cannot start without these packages"),
-                    "muster doctor");
+            throw new UserException(CliError.PACKAGES_MISSING.with(), "muster doctor");
         }
     }
 

@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import muster.cli.screen.TerminalCode;
 import muster.engine.cluster.ManualStep;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** Asks the operator at the terminal to perform a manual step. */
 public final class ManualStepPrompt implements ManualStep {
@@ -30,10 +29,7 @@ public final class ManualStepPrompt implements ManualStep {
         boolean wanted = drill.timeline().stream().anyMatch(ManualStepPrompt::byHand);
         if (wanted && !terminal.answers()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "power-cycle-needs-terminal",
-                            "%s asks you to power a node off and on, which needs an interactive terminal",
-                            drill.name()),
+                    CliError.POWER_CYCLE_NEEDS_TERMINAL.with(drill.name()),
                     Suggestion.of("start it in a terminal: muster run %s", drill.name()));
         }
     }

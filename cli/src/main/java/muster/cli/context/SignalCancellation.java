@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Event;
-import muster.engine.history.UserException;
 import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +41,9 @@ public final class SignalCancellation implements AutoCloseable {
     public UserException refusal(String what, Suggestion remedy, InterruptedException cause) {
         String signal = receivedSignal.get();
         return UserException.interrupted(
-                ErrorMessage.of("interrupted", "interrupted: %s", what),
+                CliError.INTERRUPTED.with(what),
                 remedy,
-                new Event.Interrupted(signal == null ? "INT" : signal),
+                new Event.Interrupted(signal == null ? "INT" : signal).exit(),
                 cause);
     }
 

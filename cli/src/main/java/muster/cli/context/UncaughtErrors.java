@@ -2,6 +2,7 @@ package muster.cli.context;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import muster.engine.error.Exit;
 import org.jspecify.annotations.Nullable;
 
 /**

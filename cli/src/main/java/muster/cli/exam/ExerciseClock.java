@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.screen.LiveLine;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.exam.Exercise;
-import muster.engine.history.UserException;
 import muster.pages.view.ExamView;
 
 /** Shows the time while a person works on an exercise, and then asks the questions of its checklist. */
@@ -27,8 +27,7 @@ public final class ExerciseClock {
     public ExerciseClock(CliContext context, String command) {
         this.context = context;
         if (!context.terminal().answers()) {
-            throw UserException.usage(
-                    ErrorMessage.of("terminal-needed", "%s needs a terminal", command), "start it in a terminal");
+            throw UserException.usage(CliError.TERMINAL_NEEDED.with(command), "start it in a terminal");
         }
     }
 

@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.cli.context.CliContext;
 import muster.cli.context.TerminalPrompt;
+import muster.engine.command.ForeignText;
 import muster.engine.exam.Incident;
 import muster.engine.exam.PracticeResult;
-import muster.engine.history.ForeignText;
 import muster.sites.exam.PracticeCluster;
 import org.jspecify.annotations.Nullable;
 

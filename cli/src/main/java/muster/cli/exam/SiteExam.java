@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.run.AttendedRun;
 import muster.cli.run.SiteSession;
 import muster.cli.screen.ExamScreen;
 import muster.cli.screen.ExamServers;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
+import muster.engine.error.UserException;
 import muster.engine.exam.CommandLog;
 import muster.engine.exam.LastStatus;
 import muster.engine.exam.TypedCommand;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.Evidence;
 import muster.engine.history.Terminology;
-import muster.engine.history.UserException;
 import muster.engine.run.ArmedFaults;
 import muster.engine.run.ClusterHealth;
 import muster.lab.LabSite;
@@ -118,11 +118,7 @@ public final class SiteExam implements ExamCluster {
         Optional<ExamSite.Problem> problem = site.awaitHealthy(HEALTHY_WITHIN);
         if (problem.isPresent()) {
             throw UserException.unrecovered(
-                    ErrorMessage.of(
-                            "exam-left-open",
-                            "%s is not healthy after the exam: %s",
-                            entry.name(),
-                            problem.get().text()),
+                    CliError.EXAM_LEFT_OPEN.with(entry.name(), problem.get().text()),
                     problem.get().next(),
                     null);
         }

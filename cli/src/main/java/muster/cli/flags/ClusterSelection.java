@@ -4,10 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import muster.cli.context.CliContext;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.lab.Lab;
 import muster.sites.SiteContext;
@@ -28,28 +28,21 @@ public final class ClusterSelection {
         }
         if (context.sites().k3sLab().isPresent()) {
             throw new UserException(
-                    ErrorMessage.of("lab-is-k3s", "the running lab is a K3s cluster, site %s", SiteContext.K3S_LAB),
+                    CliError.LAB_IS_K3S.with(SiteContext.K3S_LAB),
                     Suggestion.of("%s --site %s", command, SiteContext.K3S_LAB));
         }
         List<String> sites = context.sites().registry().names();
         if (!sites.isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-lab-no-site",
-                            "no lab is up and no --site was given. Sites: %s",
-                            String.join(", ", sites)),
+                    CliError.NO_LAB_NO_SITE.with(String.join(", ", sites)),
                     Suggestion.of("%s --site %s", command, sites.getFirst()));
         }
         Path file = SiteFlags.defaultKubeconfig(context.environment());
         if (Files.isRegularFile(file)) {
             Kubeconfig kubeconfig = Kubeconfig.read(file, null);
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-lab-no-site",
-                            "no lab is up and no --site or --context was given. %s has the context %s (%s)",
-                            context.shorten(file),
-                            kubeconfig.context(),
-                            kubeconfig.server()),
+                    CliError.ONLY_KUBECONFIG_FOUND.with(
+                            context.shorten(file), kubeconfig.context(), kubeconfig.server()),
                     Suggestion.of("%s --context %s, or: muster lab up", command, kubeconfig.context()));
         }
         Lab.require(context.state().lab());

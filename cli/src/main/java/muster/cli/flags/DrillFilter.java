@@ -25,7 +25,7 @@ public final class DrillFilter {
     /**
      * Selects the drills that match all given flags, in their order.
      *
-     * @throws muster.engine.history.UserException if the site does not exist
+     * @throws muster.engine.error.UserException if the site does not exist
      */
     public Stream<Drill> select(CliContext context, Stream<Drill> drills) {
         String searchText = word.toLowerCase(Locale.ROOT);

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.etcd.EtcdAccess;
 import muster.etcd.EtcdAddress;
 import muster.postgres.connection.ServerAddress;
@@ -41,9 +41,7 @@ public final class EndpointFlags {
 
     public boolean given() {
         if (endpoints.isEmpty() && (authority != null || certificate != null || key != null)) {
-            throw UserException.usage(
-                    ErrorMessage.of("certificate-without-endpoints", "--cacert, --cert and --key need --endpoints"),
-                    EXAMPLE);
+            throw UserException.usage(CliError.CERTIFICATE_WITHOUT_ENDPOINTS.with(), EXAMPLE);
         }
         return !endpoints.isEmpty();
     }
@@ -70,18 +68,15 @@ public final class EndpointFlags {
             @Nullable Path certificate,
             @Nullable Path key) {
         if ((certificate == null) != (key == null)) {
-            throw UserException.usage(
-                    ErrorMessage.of("certificate-without-key", "%1$scert and %1$skey must be given together", dashes),
-                    EXAMPLE);
+            throw UserException.usage(CliError.CERTIFICATE_WITHOUT_KEY.with(dashes), EXAMPLE);
         }
         if (authority == null && certificate != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("certificate-without-authority", "%1$scert needs %1$scacert", dashes), EXAMPLE);
+            throw UserException.usage(CliError.CERTIFICATE_WITHOUT_AUTHORITY.with(dashes), EXAMPLE);
         }
         boolean secure = endpoints.stream().anyMatch(endpoint -> endpoint.startsWith("https:"));
         if (secure && authority == null) {
             throw UserException.usage(
-                    ErrorMessage.of("certificate-without-authority", "https endpoints need %scacert", dashes),
+                    CliError.HTTPS_WITHOUT_AUTHORITY.with(dashes),
                     "on K3s: --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt");
         }
     }
@@ -90,8 +85,7 @@ public final class EndpointFlags {
     static Member member(String flag, String endpoint, @CompileTimeConstant String example) {
         if (endpoint.contains("@") || ServerAddress.holdsPassword(endpoint)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "password-in-address", "%s: an etcd address must not contain a user or password", flag),
+                    CliError.PASSWORD_IN_ENDPOINT.with(flag),
                     "remove them from the address: Muster does not log in to etcd");
         }
         try {
@@ -102,12 +96,8 @@ public final class EndpointFlags {
                 return new Member(address.toString(), Objects.requireNonNullElse(uri.getHost(), address.host()), uri);
             }
         } catch (IllegalArgumentException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-address", "%s: invalid address %s: %s", flag, endpoint, e.getMessage()),
-                    example);
+            throw UserException.usage(CliError.ENDPOINT_MALFORMED.with(flag, endpoint, e.getMessage()), example);
         }
-        throw UserException.usage(
-                ErrorMessage.of("invalid-address", "%s: invalid address %s; expected http://host:port", flag, endpoint),
-                example);
+        throw UserException.usage(CliError.INVALID_ENDPOINT.with(flag, endpoint), example);
     }
 }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.site.ServerUnit;
 import muster.sites.registry.PlainHosts;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +72,7 @@ public final class HostFlags {
     public boolean given() {
         boolean other = authority != null || certificate != null || key != null || !names.isEmpty();
         if (etcd.isEmpty() && postgres.isEmpty() && other) {
-            throw UserException.usage(
-                    ErrorMessage.of("host-without-store", "plain hosts need --etcd or --postgres"), EXAMPLE);
+            throw UserException.usage(CliError.HOST_WITHOUT_STORE.with(), EXAMPLE);
         }
         return !etcd.isEmpty() || !postgres.isEmpty();
     }
@@ -97,8 +96,7 @@ public final class HostFlags {
         for (String named : names.keySet()) {
             if (members.stream().noneMatch(each -> each.node().equals(named))
                     && servers.stream().noneMatch(each -> each.node().equals(named))) {
-                throw UserException.usage(
-                        ErrorMessage.of("unknown-host", "--host: no URL has the host %s", named), EXAMPLE);
+                throw UserException.usage(CliError.UNKNOWN_HOST.with(named), EXAMPLE);
             }
         }
         return new PlainHosts(
@@ -117,13 +115,7 @@ public final class HostFlags {
         for (Member member : members) {
             String node = names.getOrDefault(member.node(), member.node());
             if (servers.stream().anyMatch(other -> other.node().equals(node))) {
-                throw UserException.usage(
-                        ErrorMessage.of(
-                                "two-members-on-one-host",
-                                "%s: two members on host %s; Muster supports one per host",
-                                flag,
-                                node),
-                        EXAMPLE);
+                throw UserException.usage(CliError.TWO_MEMBERS_ON_ONE_HOST.with(flag, node), EXAMPLE);
             }
             servers.add(new PlainHosts.Server(
                     node, member.client().toString(), address(flag, member.client()), null, null));
@@ -133,15 +125,13 @@ public final class HostFlags {
 
     private static String address(String flag, URI client) {
         if (client.getHost() == null) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-host-name", "%s: invalid host name in %s", flag, client), EXAMPLE);
+            throw UserException.usage(CliError.INVALID_HOST_NAME.with(flag, client), EXAMPLE);
         }
         try {
             return InetAddress.getByName(client.getHost()).getHostAddress();
         } catch (UnknownHostException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "host-name-unresolved", "%s: cannot resolve the host name %s", flag, client.getHost()),
+                    CliError.HOST_NAME_UNRESOLVED.with(flag, client.getHost()),
                     Suggestion.of("getent hosts %s", client.getHost()),
                     e);
         }
@@ -150,17 +140,14 @@ public final class HostFlags {
     /** Requires one client port for all members, because all hosts get the same packet filter. */
     private static void requireOnePort(List<Member> members) {
         if (members.stream().map(each -> each.client().getPort()).distinct().count() > 1) {
-            throw UserException.usage(
-                    ErrorMessage.of("different-client-ports", "--etcd: all members must use the same client port"),
-                    EXAMPLE);
+            throw UserException.usage(CliError.DIFFERENT_CLIENT_PORTS.with(), EXAMPLE);
         }
     }
 
     private static void requireUnit(String flag, String unit) {
         if (!ServerUnit.validName(unit) || unit.endsWith(".service")) {
             throw UserException.usage(
-                    ErrorMessage.of("invalid-unit-name", "%s: invalid systemd unit name \"%s\"", flag, unit),
-                    "use a name such as etcd, without .service");
+                    CliError.INVALID_UNIT_NAME.with(flag, unit), "use a name such as etcd, without .service");
         }
     }
 

@@ -2,8 +2,8 @@ package muster.cli.flags;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import muster.lab.k3s.K3sLabSpec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -36,9 +36,7 @@ public final class K3sFlags {
             return Optional.of(K3sLabSpec.of(servers, program, images));
         }
         if (program != null || images != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("flag-needs-another", "--k3s-program and --k3s-images need --k3s"),
-                    "muster lab up --k3s 3 --k3s-program FILE");
+            throw UserException.usage(CliError.K3S_FLAGS_NEED_K3S.with(), "muster lab up --k3s 3 --k3s-program FILE");
         }
         return Optional.empty();
     }

@@ -1,11 +1,11 @@
 package muster.cli.flags;
 
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.drill.Drill;
+import muster.engine.error.UserException;
 import muster.engine.fault.ClockJump;
 import muster.engine.fault.DiskFull;
 import muster.engine.fault.Fault;
-import muster.engine.history.UserException;
 import muster.lab.DiskLimit;
 import muster.lab.LabSite;
 import muster.lab.LabSpec;
@@ -65,9 +65,7 @@ public final class LabFlags {
         LabSpec asked = spec(up);
         if (!asked.equals(up)) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-has-another-shape", "the running lab has %s, not %s", up.describe(), asked.describe()),
-                    "muster lab down");
+                    CliError.LAB_HAS_ANOTHER_SHAPE.with(up.describe(), asked.describe()), "muster lab down");
         }
     }
 
@@ -78,12 +76,7 @@ public final class LabFlags {
      */
     public void refuseWith(String flag) {
         if (timers != null || members != null || servers != null || disk != null || clocks) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "flags-exclude-each-other",
-                            "--timers, --etcd, --postgres, --disk-limit and --clocks cannot be combined with %s",
-                            flag),
-                    "remove them");
+            throw UserException.usage(CliError.LAB_FLAGS_WITH_OTHER.with(flag), "remove them");
         }
     }
 

@@ -4,8 +4,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,7 +75,7 @@ public final class MetricsFlags {
         Path parent = file == null ? null : file.toAbsolutePath().getParent();
         if (parent != null && !Files.isWritable(parent)) {
             throw UserException.usage(
-                    ErrorMessage.of("directory-not-writable", "--metrics-file: %s is not a writable directory", parent),
+                    CliError.DIRECTORY_NOT_WRITABLE.with(parent),
                     "choose a file in the directory of node_exporter's --collector.textfile.directory");
         }
         return file;
@@ -87,8 +87,7 @@ public final class MetricsFlags {
             URI uri = URI.create(address);
             if (uri.getRawUserInfo() != null) {
                 throw UserException.usage(
-                        ErrorMessage.of("password-in-address", "%s: an address must not contain a password", flag),
-                        "remove the password from the address");
+                        CliError.PASSWORD_IN_ADDRESS.with(flag), "remove the password from the address");
             }
             if (("http".equals(uri.getScheme()) || "https".equals(uri.getScheme())) && uri.getHost() != null) {
                 return uri;
@@ -97,12 +96,6 @@ public final class MetricsFlags {
             // The error below reports it.
         }
         throw UserException.usage(
-                ErrorMessage.of(
-                        "invalid-address",
-                        "%s: invalid address %s; expected an address such as %s",
-                        flag,
-                        address,
-                        example),
-                "muster run --help");
+                CliError.INVALID_MONITORING_ADDRESS.with(flag, address, example), "muster run --help");
     }
 }

@@ -1,7 +1,7 @@
 package muster.cli.flags;
 
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import muster.kubernetes.pods.PodSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -33,8 +33,7 @@ public final class PodFlags {
      */
     public void refuseWithoutSite() {
         if (set != null) {
-            throw UserException.usage(
-                    ErrorMessage.of("flag-needs-another", "--statefulset needs --site"), "add --site NAME");
+            throw UserException.usage(CliError.STATEFULSET_NEEDS_SITE.with(), "add --site NAME");
         }
     }
 }

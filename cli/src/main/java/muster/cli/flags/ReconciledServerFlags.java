@@ -1,11 +1,11 @@
 package muster.cli.flags;
 
 import muster.cli.context.CliContext;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.sites.recovery.ReconciledServers;
 import muster.sites.recovery.SshServers;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +50,10 @@ public final class ReconciledServerFlags {
             pods.refuseWithoutSite();
         } else if (hosts.given()) {
             throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--site cannot be combined with --servers or --ssh"),
-                    Suggestion.of("%s", ReconciledServers.command(site)));
+                    CliError.SITE_WITH_SERVERS.with(), Suggestion.of("%s", ReconciledServers.command(site)));
         }
         if (hosts.given() && hosts.servers().isEmpty()) {
-            throw UserException.usage(ErrorMessage.of("flag-needs-another", "--ssh needs --servers"), EXAMPLE);
+            throw UserException.usage(CliError.SSH_NEEDS_SERVERS.with(), EXAMPLE);
         }
     }
 

@@ -3,9 +3,9 @@ package muster.cli.flags;
 import java.util.List;
 import java.util.Set;
 import muster.cli.context.CliContext;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.recover.RecoveryEntry;
 import muster.sites.K3sCluster;
 import muster.sites.recovery.OpenRecovery;
@@ -42,16 +42,10 @@ public final class RecoveryFlags {
         }
         if (hosts.given()) {
             throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--site cannot be combined with --servers or --ssh"),
-                    Suggestion.of("muster recover etcd --site %s", name));
+                    CliError.SITE_WITH_SERVERS.with(), Suggestion.of("muster recover etcd --site %s", name));
         }
         if (!context.sites().registry().has(name)) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "unknown-site",
-                            "no site is named %s; a cluster that has lost quorum can be recovered without a site",
-                            name),
-                    UnregisteredCluster.suggestion(List.of()));
+            throw new UserException(CliError.UNKNOWN_SITE.with(name), UnregisteredCluster.suggestion(List.of()));
         }
         return new RecoverableSite(
                 context.sites(), K3sCluster.of(context.sites().registry().find(name)), Set.copyOf(lost));
@@ -62,9 +56,6 @@ public final class RecoveryFlags {
         if (!open.isEmpty()) {
             return OpenRecovery.refusal(open);
         }
-        return UserException.usage(
-                ErrorMessage.of(
-                        "no-servers-given", "name the servers of the cluster, or its site: --servers or --site"),
-                UnregisteredCluster.suggestion(List.of()));
+        return UserException.usage(CliError.NO_SERVERS_GIVEN.with(), UnregisteredCluster.suggestion(List.of()));
     }
 }

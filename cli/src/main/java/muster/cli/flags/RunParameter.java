@@ -21,7 +21,7 @@ public final class RunParameter {
     /**
      * Returns the folder of the selected run.
      *
-     * @throws muster.engine.history.UserException if there is no such run
+     * @throws muster.engine.error.UserException if there is no such run
      */
     public RunFolder find(CliContext context) {
         return context.state().find(name);

@@ -3,9 +3,9 @@ package muster.cli.flags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import muster.cli.context.CliContext;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.cli.context.CliError;
+import muster.engine.command.ForeignText;
+import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.lab.MachineNetwork;
 import muster.lab.PublishedPort;
@@ -37,9 +37,7 @@ public final class ScrapeAddress {
             return null;
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "address-in-use",
-                            "cannot listen on %s:%d: %s",
+                    CliError.ADDRESS_IN_USE.with(
                             address.getHostString(),
                             address.getPort(),
                             ForeignText.line(String.valueOf(e.getMessage()))),

@@ -3,9 +3,9 @@ package muster.cli.flags;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,9 +35,7 @@ public final class ScrapeFlag {
         Matcher parts = ADDRESS.matcher(serve);
         if (!parts.matches() || Integer.parseInt(parts.group("port")) > HIGHEST_PORT) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "invalid-address", "--serve-metrics: invalid address %s; expected host:port", serve),
-                    Suggestion.of("muster %s --help", command.name()));
+                    CliError.INVALID_LISTEN_ADDRESS.with(serve), Suggestion.of("muster %s --help", command.name()));
         }
         String host = parts.group("host");
         return InetSocketAddress.createUnresolved(

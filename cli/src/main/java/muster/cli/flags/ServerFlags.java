@@ -5,9 +5,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.postgres.connection.ServerAddress;
 import picocli.CommandLine.Option;
 
@@ -40,27 +40,18 @@ public final class ServerFlags {
     static Member member(String flag, String server, @CompileTimeConstant String example) {
         if (ServerAddress.holdsPassword(server)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "password-in-address",
-                            "%s: an address must not contain a password, because other users can see it",
-                            flag),
+                    CliError.PASSWORD_IN_SERVER_ADDRESS.with(flag),
                     "remove it from the address and use PGPASSWORD or ~/.pgpass");
         }
         URI given = parse(flag, example, server.contains("://") ? server : "postgresql://" + server);
         String shown = ServerAddress.withoutUser(server);
         boolean known = "postgresql".equals(given.getScheme()) || "postgres".equals(given.getScheme());
         if (!known || given.getHost() == null) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "invalid-address",
-                            "%s: invalid address %s; expected postgresql://user@host:port/database",
-                            flag,
-                            shown),
-                    example);
+            throw UserException.usage(CliError.INVALID_SERVER_ADDRESS.with(flag, shown), example);
         }
         ServerAddress.findInvalidParameter(given).ifPresent(mistake -> {
             throw UserException.usage(
-                    ErrorMessage.of("invalid-address", "%s: %s: %s", flag, shown, mistake),
+                    CliError.SERVER_ADDRESS_REJECTED.with(flag, shown, mistake),
                     "postgresql://10.0.0.1:5432/postgres?sslmode=verify-full");
         });
         int port = given.getPort() > 0 ? given.getPort() : PORT;
@@ -70,9 +61,7 @@ public final class ServerFlags {
                     new URI("postgresql", given.getUserInfo(), given.getHost(), port, database, given.getQuery(), null);
             return new Member("%s:%d".formatted(given.getHost(), port), given.getHost(), whole);
         } catch (URISyntaxException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-address", "%s: invalid address %s: %s", flag, shown, e.getReason()),
-                    example);
+            throw UserException.usage(CliError.ENDPOINT_MALFORMED.with(flag, shown, e.getReason()), example);
         }
     }
 
@@ -80,8 +69,7 @@ public final class ServerFlags {
         try {
             return new URI(address);
         } catch (URISyntaxException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-address", "%s: invalid address: %s", flag, e.getReason()), example);
+            throw UserException.usage(CliError.SERVER_ADDRESS_MALFORMED.with(flag, e.getReason()), example);
         }
     }
 }

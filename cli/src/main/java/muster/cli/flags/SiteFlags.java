@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import muster.cli.context.CliContext;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.sites.K3sCluster;
 import muster.sites.registry.SiteEntry;
@@ -69,9 +69,7 @@ public final class SiteFlags {
     /** Returns the selected site; null if there is none. */
     private @Nullable String site() {
         if (sites.size() > 1) {
-            throw UserException.usage(
-                    ErrorMessage.of("one-site-only", "--site: only muster status accepts several sites"),
-                    "give one --site");
+            throw UserException.usage(CliError.ONE_SITE_ONLY.with(), "give one --site");
         }
         return sites.isEmpty() ? null : sites.getFirst();
     }
@@ -81,10 +79,7 @@ public final class SiteFlags {
         if (site != null) {
             if (kubeconfig != null || context != null || ssh != null || agent) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "flags-exclude-each-other",
-                                "--site cannot be combined with --kubeconfig, --context, --ssh or --agent"),
-                        Suggestion.of("muster site show %s", site));
+                        CliError.SITE_WITH_CLUSTER_FLAGS.with(), Suggestion.of("muster site show %s", site));
             }
             return K3sCluster.of(cli.sites().registry().find(site));
         }
@@ -110,9 +105,7 @@ public final class SiteFlags {
      */
     public static void requireOneAccess(@Nullable Path ssh, boolean agent) {
         if (ssh != null && agent) {
-            throw UserException.usage(
-                    ErrorMessage.of("flags-exclude-each-other", "--ssh and --agent cannot be combined"),
-                    "remove one of them");
+            throw UserException.usage(CliError.SSH_WITH_AGENT.with(), "remove one of them");
         }
     }
 

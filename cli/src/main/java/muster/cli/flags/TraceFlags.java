@@ -3,7 +3,7 @@ package muster.cli.flags;
 import java.io.IOException;
 import java.util.Optional;
 import muster.cli.context.Terminal;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.engine.history.RunFolder;
 import muster.telemetry.trace.TraceCollector;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class TraceFlags {
     /**
      * Returns the collector; empty if there is none.
      *
-     * @throws muster.engine.history.UserException if the address is invalid or contains a password
+     * @throws muster.engine.error.UserException if the address is invalid or contains a password
      */
     public Optional<TraceCollector> collector() {
         return Optional.ofNullable(url)

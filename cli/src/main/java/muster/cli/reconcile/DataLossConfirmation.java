@@ -1,12 +1,12 @@
 package muster.cli.reconcile;
 
 import java.util.List;
+import muster.cli.context.CliError;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.postgres.reconcile.DataLossConsent;
 import muster.postgres.reconcile.Unsalvageable;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +47,7 @@ public record DataLossConfirmation(Question question, LiveLine line, boolean acc
                 + " Type yes to rewind anyway: ");
         if (!YES.equals(typed)) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "data-loss-not-accepted",
-                            "%d %s cannot be saved, and the loss was not accepted. The server's data was not changed.",
-                            lost.size(),
-                            lost.size() == 1 ? "item" : "items"),
+                    CliError.DATA_LOSS_NOT_ACCEPTED.with(lost.size(), lost.size() == 1 ? "item" : "items"),
                     Suggestion.of("save them by hand, or accept the loss: %s", command));
         }
     }

@@ -1,9 +1,9 @@
 package muster.cli.reconcile;
 
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.postgres.reconcile.SplitBrainReport;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +35,7 @@ public record WinnerSelection(
             return findings.mirrored();
         }
         throw UserException.usage(
-                ErrorMessage.of(
-                        "unknown-winner",
-                        "%s is not one of the two primaries, %s and %s",
+                CliError.UNKNOWN_WINNER.with(
                         wins,
                         findings.sides().getFirst().server(),
                         findings.sides().getLast().server()),
@@ -59,7 +57,7 @@ public record WinnerSelection(
                         findings.sides().getLast().server()));
         if (typed == null) {
             throw UserException.usage(
-                    ErrorMessage.of("terminal-needed", "--winner is missing, and there is no terminal to ask"),
+                    CliError.WINNER_NEEDS_TERMINAL.with(),
                     Suggestion.of(
                             "%s --winner %s --confirm %s",
                             command,
@@ -81,11 +79,7 @@ public record WinnerSelection(
                 : confirm;
         if (!loses.equals(typed)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "rewind-not-confirmed",
-                            "the reconciliation rewinds %s. To confirm, type its name%s. Nothing was changed.",
-                            loses,
-                            typed == null ? "" : " (got \"%s\")".formatted(typed)),
+                    CliError.REWIND_NOT_CONFIRMED.with(loses, typed == null ? "" : " (got \"%s\")".formatted(typed)),
                     Suggestion.of("%s --winner %s --confirm %s", command, wins, loses));
         }
     }

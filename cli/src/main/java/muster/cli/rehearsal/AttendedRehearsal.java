@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.ManualStepPrompt;
 import muster.cli.run.AttendedRun;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.drill.Step;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
 
@@ -34,10 +34,7 @@ public final class AttendedRehearsal {
     public AttendedRehearsal(CliContext context, Drill drill) {
         if (!context.terminal().answers()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "rehearsal-needs-terminal",
-                            "Muster cannot cause the failure of %s on plain hosts; you do it yourself, which needs an interactive terminal",
-                            drill.name()),
+                    CliError.REHEARSAL_NEEDS_TERMINAL.with(drill.name()),
                     Suggestion.of("muster runbook rehearse %s", drill.name()));
         }
         this.context = context;

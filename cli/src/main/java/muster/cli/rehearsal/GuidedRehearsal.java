@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.run.AttendedRun;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.drill.Step;
+import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessPause;
 import muster.engine.fault.ProcessStop;
-import muster.engine.history.UserException;
 import muster.engine.run.StateLock;
 import muster.lab.Lab;
 import muster.pages.runbook.PageStep;
@@ -136,10 +136,7 @@ public final class GuidedRehearsal {
                 .findFirst()
                 .filter(GuidedRehearsal::canBeMitigated)
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "failure-needs-muster",
-                                "a person cannot end the failure of %s in the lab",
-                                drill.name()),
+                        CliError.FAILURE_NEEDS_MUSTER.with(drill.name()),
                         Suggestion.of("muster runbook rehearse %s --unattended", drill.name())));
         return Observation.PRACTICE.drill(
                 "Rehearsal: " + drill.title(),

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.cli.context.CliError;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.RunbookStep;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
 
@@ -39,10 +39,7 @@ public final class SitePageServers implements PageServers {
         for (PageCommand command : page) {
             if (!command.changes() && command.hasExample()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "page-needs-values",
-                                "a command of the page has a placeholder that you must replace: %s",
-                                command.text()),
+                        CliError.PAGE_NEEDS_VALUES.with(command.text()),
                         "follow that page by hand; muster runbook DRILL --site NAME prints it");
             }
         }
@@ -60,12 +57,7 @@ public final class SitePageServers implements PageServers {
                 Shell.Result result = run(node, command);
                 if (!result.ok()) {
                     throw new UserException(
-                            ErrorMessage.of(
-                                    "page-command-fails",
-                                    "%s: a command of the page fails before any fault: %s: %s",
-                                    node,
-                                    command.text(),
-                                    result.errorText()),
+                            CliError.PAGE_COMMAND_FAILS.with(node, command.text(), result.errorText()),
                             Suggestion.of(
                                     "muster status --site %s", cluster.site().name()));
                 }

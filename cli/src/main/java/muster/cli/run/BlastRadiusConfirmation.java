@@ -1,10 +1,10 @@
 package muster.cli.run;
 
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.engine.run.Plan;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +32,8 @@ public final class BlastRadiusConfirmation {
                 given == null ? new TerminalPrompt(context).ask("Type %s to continue: ".formatted(plan.site())) : given;
         if (!plan.site().equals(typed)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "blast-radius-not-confirmed",
-                            "%s exceeds the fault tolerance of %s. To confirm, type the site's name%s",
-                            plan.drill(),
-                            plan.site(),
-                            typed == null ? "" : " (got \"%s\")".formatted(typed)),
+                    CliError.BLAST_RADIUS_NOT_CONFIRMED.with(
+                            plan.drill(), plan.site(), typed == null ? "" : " (got \"%s\")".formatted(typed)),
                     Suggestion.of("muster run %s --confirm %s", plan.drill(), plan.site()));
         }
     }

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
 import muster.engine.drill.Drill;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.lab.LabSite;
 import muster.lab.LabSpec;

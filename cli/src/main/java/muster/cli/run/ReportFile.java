@@ -3,11 +3,11 @@ package muster.cli.run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import muster.engine.command.ErrorMessage;
+import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.Findings;
 
 /** Reads a run's {@code report.json}. */
@@ -27,7 +27,7 @@ public final class ReportFile {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of("report-unreadable", "%s: %s", run.report("json"), e.getMessage()),
+                    CliError.REPORT_UNREADABLE.with(run.report("json"), e.getMessage()),
                     Suggestion.of("muster report %s", run.path()),
                     e);
         }

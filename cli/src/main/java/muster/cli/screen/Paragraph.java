@@ -3,8 +3,8 @@ package muster.cli.screen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ForeignText;
 
 /** Wraps text at spaces, to at most 80 columns. It never breaks a number at a thousands separator or before its unit. */
 public final class Paragraph {

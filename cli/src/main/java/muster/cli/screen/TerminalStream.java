@@ -2,7 +2,7 @@ package muster.cli.screen;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /**
  * Filters the output to a terminal or a file. It passes only line ends and {@link TerminalCode}s to the terminal. It makes other control

@@ -3,7 +3,7 @@ package muster.cli.screen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /** Formats a table. Each column is as wide as its widest cell. The table is indented by two spaces, and columns are two spaces apart. */
 public final class TextTable {

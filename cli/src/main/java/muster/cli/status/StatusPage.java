@@ -32,7 +32,7 @@ final class StatusPage implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @throws muster.engine.history.UserException if Muster cannot listen on the address
+     * @throws muster.engine.error.UserException if Muster cannot listen on the address
      * @throws InterruptedException if this thread is interrupted
      */
     StatusPage(CliContext context, InetSocketAddress address) throws InterruptedException {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import muster.cli.screen.Style;
+import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;
 import muster.engine.history.Event;

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import muster.cli.screen.LiveLine;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.postgres.reconcile.Unsalvageable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

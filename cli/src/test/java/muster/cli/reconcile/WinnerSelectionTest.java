@@ -1,11 +1,13 @@
 package muster.cli.reconcile;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import muster.cli.context.CliError;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +31,7 @@ final class WinnerSelectionTest {
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refused -> assertThat(refused.remedy()).isEqualTo("muster reconcile --winner p2 --confirm p1"))
-                .hasMessageContaining("got \"p2\"");
+                .satisfies(error(CliError.REWIND_NOT_CONFIRMED).containing("typed", "p2"));
         assertThatThrownBy(() -> selection(null, null).requireConfirmation("p2", "p1"))
                 .isInstanceOf(UserException.class);
     }

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.catalog.shape.SpellingSuggestion;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * A folder with drills. Each file {@code *.yaml} in it is a drill with the name of the file.
@@ -50,10 +49,7 @@ public record DrillFolder(Path path) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("drills-unreadable", "%s: the folder of drills cannot be read", path),
-                    "name another one, or a file",
-                    e);
+            throw new UserException(CatalogError.DRILLS_UNREADABLE.with(path), "name another one, or a file", e);
         }
     }
 
@@ -93,7 +89,7 @@ public record DrillFolder(Path path) {
         }
         Optional<String> near = SpellingSuggestion.to(nameOrFile, names);
         throw UserException.usage(
-                ErrorMessage.of("unknown-drill", "no drill is called %s%s", nameOrFile, suggestion(near)),
+                CatalogError.UNKNOWN_DRILL.with(nameOrFile, suggestion(near)),
                 near.map(name -> Suggestion.of("muster drills show %s", name)).orElse(Suggestion.of(SEE)));
     }
 
@@ -109,20 +105,14 @@ public record DrillFolder(Path path) {
         }
         String name = withoutEnding(String.valueOf(asGiven.getFileName()));
         throw UserException.usage(
-                ErrorMessage.of(
-                        "no-such-file",
-                        "%s: there is no such file%s",
-                        file,
-                        suggestion(SpellingSuggestion.to(name, names()))),
-                SEE);
+                CatalogError.NO_FILE_IN_FOLDER.with(file, suggestion(SpellingSuggestion.to(name, names()))), SEE);
     }
 
     private static Path pathOf(String file) {
         try {
             return Path.of(file);
         } catch (InvalidPathException e) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-file-name", "invalid file name: %s", e.getReason()), SEE);
+            throw UserException.usage(CatalogError.INVALID_PATH.with(e.getReason()), SEE);
         }
     }
 

@@ -18,10 +18,9 @@ import muster.catalog.yaml.YamlPosition;
 import muster.catalog.yaml.YamlProblem;
 import muster.catalog.yaml.YamlProblems;
 import muster.catalog.yaml.YamlTree;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** Reads drills from files. Rejects everything that is not part of the drill format, with its line and column. */
 public final class DrillReader {
@@ -48,12 +47,7 @@ public final class DrillReader {
         String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : "";
         if (!NAME.matcher(name).matches()) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "invalid-file-name",
-                            "%s: invalid file name; use lowercase letters, digits and hyphens, and end it with %s",
-                            path,
-                            ENDING),
-                    "rename it, such as my-drill" + ENDING);
+                    CatalogError.INVALID_DRILL_FILE_NAME.with(path, ENDING), "rename it, such as my-drill" + ENDING);
         }
         return read(path, name);
     }
@@ -96,26 +90,19 @@ public final class DrillReader {
 
     private static byte[] bytes(Path path) {
         if (!Files.exists(path)) {
-            throw UserException.usage(
-                    ErrorMessage.of("no-such-file", "%s: there is no such file", path), "muster drills");
+            throw UserException.usage(CatalogError.NO_SUCH_FILE.with(path), "muster drills");
         }
         if (!Files.isRegularFile(path)) {
-            throw UserException.usage(ErrorMessage.of("not-a-file", "%s: this is not a file", path), "muster drills");
+            throw UserException.usage(CatalogError.NOT_A_FILE.with(path), "muster drills");
         }
         try {
             if (Files.size(path) > SIZE_LIMIT) {
-                throw UserException.usage(
-                        ErrorMessage.of(
-                                "file-too-large",
-                                "%s: the file is larger than the %d bytes that a drill may have",
-                                path,
-                                SIZE_LIMIT),
-                        "muster drills");
+                throw UserException.usage(CatalogError.FILE_TOO_LARGE.with(path, SIZE_LIMIT), "muster drills");
             }
             return Files.readAllBytes(path);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("file-unreadable", "%s: the file cannot be read: %s", path, e.getMessage()),
+                    CatalogError.FILE_UNREADABLE.with(path, e.getMessage()),
                     Suggestion.of("check its permissions: ls -l %s", path),
                     e);
         }
@@ -128,8 +115,7 @@ public final class DrillReader {
                 .collect(Collectors.joining("\n"));
         int more = problems.size() - SHOWN_LIMIT;
         return UserException.usage(
-                ErrorMessage.of(
-                        "invalid-drill", "%s", more > 0 ? "%s\n%s: and %d more".formatted(lines, path, more) : lines),
+                CatalogError.INVALID_DRILL.with(more > 0 ? "%s\n%s: and %d more".formatted(lines, path, more) : lines),
                 Suggestion.of("correct the file, then: muster plan %s", path));
     }
 }

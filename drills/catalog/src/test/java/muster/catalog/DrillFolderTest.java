@@ -1,12 +1,13 @@
 package muster.catalog;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,24 +55,32 @@ class DrillFolderTest {
     @Test
     void missingDrill_isRefusedWithNearestName() {
         UserException refusal = refusal("etcd-leder-kill");
-        assertThat(refusal).hasMessage("no drill is called etcd-leder-kill; did you mean etcd-leader-kill?");
+        assertThat(refusal)
+                .satisfies(error(CatalogError.UNKNOWN_DRILL)
+                        .with("name", "etcd-leder-kill")
+                        .containing("suggestion", "etcd-leader-kill"));
         assertThat(refusal.remedy()).isEqualTo("muster drills show etcd-leader-kill");
         assertThat(refusal.usage()).isTrue();
-        assertThat(refusal("postgres-split-brain")).hasMessage("no drill is called postgres-split-brain");
+        assertThat(refusal("postgres-split-brain"))
+                .satisfies(error(CatalogError.UNKNOWN_DRILL)
+                        .with("name", "postgres-split-brain")
+                        .with("suggestion", ""));
     }
 
     @Test
     void missingFile_isRefusedWithNearestName() {
         assertThat(refusal("etcd-leader-kil.yaml"))
-                .hasMessage("etcd-leader-kil.yaml: there is no such file; did you mean etcd-leader-kill?");
-        assertThat(refusal("no\0.yaml")).hasMessageStartingWith("invalid file name");
+                .satisfies(error(CatalogError.NO_FILE_IN_FOLDER)
+                        .with("file", "etcd-leader-kil.yaml")
+                        .containing("suggestion", "etcd-leader-kill"));
+        assertThat(refusal("no\0.yaml")).satisfies(error(CatalogError.INVALID_PATH));
     }
 
     @Test
     void missingFolder_isRefused() {
         DrillFolder missing = new DrillFolder(path.resolve("missing"));
         UserException refusal = catchThrowableOfType(UserException.class, missing::names);
-        assertThat(refusal).hasMessage(path.resolve("missing") + ": the folder of drills cannot be read");
+        assertThat(refusal).satisfies(error(CatalogError.DRILLS_UNREADABLE).with("path", path.resolve("missing")));
         assertThat(refusal.usage()).isFalse();
     }
 

@@ -1,5 +1,6 @@
 package muster.catalog;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -37,6 +38,7 @@ import muster.engine.drill.RunbookStep.Where;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
+import muster.engine.error.UserException;
 import muster.engine.fault.ClockJump;
 import muster.engine.fault.Fault;
 import muster.engine.fault.LinkCut;
@@ -47,7 +49,6 @@ import muster.engine.fault.PeerScope;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessPause;
 import muster.engine.fault.ProcessStop;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -292,11 +293,11 @@ class DrillReaderTest {
     @Test
     void largeFileFolderOrMissingFile_isRefused() throws IOException {
         assertThat(refusal("#".repeat(70_000)))
-                .hasMessage(file + ": the file is larger than the 65536 bytes that a drill may have");
+                .satisfies(error(CatalogError.FILE_TOO_LARGE).with("file", file).with("limit", 65536));
         Files.delete(file);
-        assertThat(refusal()).hasMessage(file + ": there is no such file");
+        assertThat(refusal()).satisfies(error(CatalogError.NO_SUCH_FILE).with("file", file));
         Files.createDirectory(file);
-        assertThat(refusal()).hasMessage(file + ": this is not a file");
+        assertThat(refusal()).satisfies(error(CatalogError.NOT_A_FILE).with("file", file));
     }
 
     @ParameterizedTest
@@ -305,8 +306,7 @@ class DrillReaderTest {
         file = folder.resolve(name);
         Files.writeString(file, Samples.VALID);
         assertThat(refusal())
-                .hasMessage(
-                        file + ": invalid file name; use lowercase letters, digits and hyphens, and end it with .yaml");
+                .satisfies(error(CatalogError.INVALID_DRILL_FILE_NAME).with("file", file));
     }
 
     static Stream<String> badNames() {

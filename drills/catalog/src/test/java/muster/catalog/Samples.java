@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** A small valid drill, and the folder of the shipped drills. */
 final class Samples {

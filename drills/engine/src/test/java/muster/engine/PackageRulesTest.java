@@ -24,14 +24,15 @@ class PackageRulesTest {
     /** The packages that each package may depend on, besides itself. */
     private static final Map<String, List<String>> ALLOWED = Map.of(
             "command", List.of(),
-            "history", List.of("command"),
-            "cluster", List.of("history", "command"),
-            "fault", List.of("cluster", "history", "command"),
+            "error", List.of("command"),
+            "history", List.of("command", "error"),
+            "cluster", List.of("history", "command", "error"),
+            "fault", List.of("cluster", "history", "command", "error"),
             "check", List.of("history"),
-            "drill", List.of("fault", "check"),
-            "run", List.of("drill", "fault", "cluster", "history", "command"),
-            "report", List.of("drill", "check", "history"),
-            "exam", List.of("report", "check", "history"));
+            "drill", List.of("fault", "check", "error"),
+            "run", List.of("drill", "fault", "cluster", "history", "command", "error"),
+            "report", List.of("drill", "check", "history", "error"),
+            "exam", List.of("report", "check", "history", "error"));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

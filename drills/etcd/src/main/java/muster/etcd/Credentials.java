@@ -24,9 +24,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,9 +85,7 @@ record Credentials(
             return new Credentials(authorities, chain, key);
         } catch (GeneralSecurityException e) {
             throw new UserException(
-                    ErrorMessage.of("key-unreadable", "%s/client.key %s", keys.origin(), e.getMessage()),
-                    "check that file on the node",
-                    e);
+                    EtcdError.KEY_UNREADABLE.with(keys.origin(), e.getMessage()), "check that file on the node", e);
         }
     }
 
@@ -100,18 +97,12 @@ record Credentials(
         String algorithm = chain.getFirst().getPublicKey().getAlgorithm();
         if (!key.getAlgorithm().equals(algorithm)) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "key-does-not-match",
-                            "%s is not a key for %s: one is %s, the other %s",
-                            file,
-                            certificate,
-                            key.getAlgorithm(),
-                            algorithm),
+                    EtcdError.KEY_OF_ANOTHER_ALGORITHM.with(file, certificate, key.getAlgorithm(), algorithm),
                     "give the key that belongs to the certificate");
         }
         if (!isKeyPair(chain.getFirst().getPublicKey(), key)) {
             throw new UserException(
-                    ErrorMessage.of("key-does-not-match", "%s is not the key of %s", file, certificate),
+                    EtcdError.KEY_DOES_NOT_MATCH.with(file, certificate),
                     "give the key that belongs to the certificate");
         }
     }
@@ -174,7 +165,7 @@ record Credentials(
     private static List<X509Certificate> certificates(Path file, @CompileTimeConstant String what) {
         if (Files.isDirectory(file)) {
             throw new UserException(
-                    ErrorMessage.of("certificate-unreadable", "%s is a folder", file),
+                    EtcdError.CERTIFICATE_IS_FOLDER.with(file),
                     Suggestion.of("use a file that contains %s", Suggestion.of(what)));
         }
         try (InputStream in = Files.newInputStream(file)) {
@@ -192,14 +183,10 @@ record Credentials(
                     .toList();
         } catch (CertificateException e) {
             // Omit the parser's exception as the cause. It may quote the file, which may be a private key.
-            throw new UserException(
-                    ErrorMessage.of("certificate-unreadable", "%s contains no PEM certificate", file),
-                    "use a file that contains one");
+            throw new UserException(EtcdError.NO_PEM_CERTIFICATE.with(file), "use a file that contains one");
         }
         if (found.isEmpty()) {
-            throw new UserException(
-                    ErrorMessage.of("certificate-unreadable", "%s holds no certificate", file),
-                    "use a file that contains one");
+            throw new UserException(EtcdError.NO_PEM_CERTIFICATE.with(file), "use a file that contains one");
         }
         Instant now = Instant.now();
         for (X509Certificate certificate : found) {
@@ -207,22 +194,12 @@ record Credentials(
             Instant from = certificate.getNotBefore().toInstant();
             if (now.isAfter(until)) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "certificate-expired",
-                                "%s has expired at %s (%s)",
-                                file,
-                                until,
-                                certificate.getSubjectX500Principal()),
+                        EtcdError.CERTIFICATE_EXPIRED.with(file, until, certificate.getSubjectX500Principal()),
                         "renew it, then try again");
             }
             if (now.isBefore(from)) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "certificate-not-yet-valid",
-                                "%s is not valid before %s (%s)",
-                                file,
-                                from,
-                                certificate.getSubjectX500Principal()),
+                        EtcdError.CERTIFICATE_NOT_YET_VALID.with(file, from, certificate.getSubjectX500Principal()),
                         "set this machine's clock, or wait");
             }
         }
@@ -236,27 +213,23 @@ record Credentials(
             throw unreadable(file, KEY, e);
         } catch (GeneralSecurityException e) {
             throw new UserException(
-                    ErrorMessage.of("certificate-unreadable", "%s %s", file, e.getMessage()),
-                    "use a file that contains " + KEY,
-                    e);
+                    EtcdError.PEM_INVALID.with(file, e.getMessage()), "use a file that contains " + KEY, e);
         }
     }
 
     private static UserException unreadable(Path file, @CompileTimeConstant String what, IOException error) {
         if (error instanceof NoSuchFileException) {
             return new UserException(
-                    ErrorMessage.of("no-such-file", "%s does not exist", file),
+                    EtcdError.NO_SUCH_FILE.with(file),
                     Suggestion.of("use a file that contains %s", Suggestion.of(what)),
                     error);
         }
         if (error instanceof AccessDeniedException) {
             return new UserException(
-                    ErrorMessage.of("file-unreadable", "%s may not be read by this user", file),
-                    "run as a user who may read it (on K3s: root)",
-                    error);
+                    EtcdError.PERMISSION_DENIED.with(file), "run as a user who may read it (on K3s: root)", error);
         }
         return new UserException(
-                ErrorMessage.of("file-unreadable", "%s cannot be read: %s", file, error.getMessage()),
+                EtcdError.FILE_UNREADABLE.with(file, error.getMessage()),
                 Suggestion.of("use a file that contains %s", Suggestion.of(what)),
                 error);
     }

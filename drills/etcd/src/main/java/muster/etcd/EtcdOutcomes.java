@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 

@@ -18,15 +18,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RecoveredWrites;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ final class EtcdRunData {
         long there = count(until);
         if (there > 0) {
             throw new UserException(
-                    ErrorMessage.of("run-data-exists", "etcd already holds %d keys under %s", there, text(keys.all())),
+                    EtcdError.RUN_DATA_EXISTS.with(there, text(keys.all())),
                     Suggestion.of("etcdctl del --prefix %s", text(keys.all())));
         }
         return any(
@@ -163,8 +162,7 @@ final class EtcdRunData {
                 }
             }
             if (System.nanoTime() >= untilNanos) {
-                throw new ClusterException(
-                        ErrorMessage.of("member-unreachable", "no member %s: %s", what, String.join("; ", errors)));
+                throw new ClusterException(EtcdError.MEMBER_UNREACHABLE.with(what, String.join("; ", errors)));
             }
             LockSupport.parkNanos(PAUSE.toNanos());
             if (Thread.interrupted()) {

@@ -48,7 +48,7 @@ public final class EtcdStore implements Store {
      *
      * @param members the voters
      * @param access how to connect to them
-     * @throws muster.engine.history.UserException if a certificate or key is missing, unreadable, expired or of the
+     * @throws muster.engine.error.UserException if a certificate or key is missing, unreadable, expired or of the
      *     wrong kind
      */
     public EtcdStore(List<Member> members, EtcdAccess access) {
@@ -80,7 +80,7 @@ public final class EtcdStore implements Store {
      *
      * @param members the voters and learners
      * @param keys the certificates and the key for access to them
-     * @throws muster.engine.history.UserException if a certificate or key is expired or of the wrong kind
+     * @throws muster.engine.error.UserException if a certificate or key is expired or of the wrong kind
      */
     public static EtcdStore withoutHttp(List<Member> members, EtcdKeys keys) {
         return withoutHttp(members, keys, _ -> Optional.empty());
@@ -161,7 +161,7 @@ public final class EtcdStore implements Store {
     /**
      * {@inheritDoc}
      *
-     * @throws muster.engine.history.UserException if the run already has keys
+     * @throws muster.engine.error.UserException if the run already has keys
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {

@@ -1,7 +1,7 @@
 package muster.etcd;
 
 import java.util.List;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /**
  * An entry of a member's member list, which may be stale.

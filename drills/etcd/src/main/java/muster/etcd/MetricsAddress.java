@@ -11,7 +11,7 @@ public interface MetricsAddress {
     /**
      * Returns the address; empty if the member's metrics are not to be read.
      *
-     * @throws muster.engine.history.ClusterException if the member cannot be reached
+     * @throws muster.engine.error.ClusterException if the member cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     Optional<URI> of(Member member) throws InterruptedException;

@@ -3,10 +3,9 @@ package muster.etcd;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 
 /**
  * Checks before a drill that the known members are the whole cluster, with the same rules as {@code muster status}. A member that was added and never
@@ -30,9 +29,7 @@ public final class VoterCheck {
         RaftView raft = RaftView.of(membership.members());
         for (EtcdFinding finding : EtcdDiagnosis.of(membership, raft, new Inspection(next), new MemberNames())) {
             if (forbids(finding.kind())) {
-                throw new UserException(
-                        ErrorMessage.of("cluster-unhealthy", "%s; a drill needs a healthy cluster", finding.message()),
-                        next);
+                throw new UserException(EtcdError.CLUSTER_UNHEALTHY.with(finding.message()), next);
             }
         }
         String unknown = membership.members().stream()
@@ -41,13 +38,7 @@ public final class VoterCheck {
                 .collect(Collectors.joining(", "));
         if (!unknown.isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "member-missing",
-                            "etcd has %d members, but only %d of their servers are known: %s is missing",
-                            membership.members().size(),
-                            members.size(),
-                            unknown),
-                    next);
+                    EtcdError.MEMBER_MISSING.with(membership.members().size(), members.size(), unknown), next);
         }
     }
 

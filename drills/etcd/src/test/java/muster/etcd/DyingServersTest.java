@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,8 +192,9 @@ final class DyingServersTest {
                 .isInstanceOf(Outcome.Unknown.class);
         assertThatThrownBy(() -> store.readBack(RUN, Duration.ofMillis(500)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining(survivor)
-                .hasMessageContaining("Connection refused");
+                .satisfies(error(EtcdError.MEMBER_UNREACHABLE)
+                        .containing("errors", survivor)
+                        .containing("errors", "Connection refused"));
 
         servers.start(servers.member(leader));
         servers.awaitLeader(store);
@@ -210,7 +212,7 @@ final class DyingServersTest {
         }
         assertThatThrownBy(() -> store.prepare(RUN, LIMIT))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("/muster/dying/");
+                .satisfies(error(EtcdError.RUN_DATA_EXISTS).containing("prefix", "/muster/dying/"));
         assertThat(store.readBack(RUN, LIMIT)).hasSize(1);
     }
 }

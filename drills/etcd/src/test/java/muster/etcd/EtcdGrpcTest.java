@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreContract;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -138,7 +139,7 @@ final class EtcdGrpcTest extends StoreContract {
         EtcdKeys expired = keys("ca", "expired", "sec1");
         assertThatThrownBy(() -> EtcdStore.withoutHttp(members(), expired))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("n1:/tls/client.crt has expired");
+                .satisfies(error(EtcdError.CERTIFICATE_EXPIRED).with("file", "n1:/tls/client.crt"));
         assertThat(expired.toString()).isEqualTo("EtcdKeys[n1:/tls]");
     }
 }

@@ -1,12 +1,13 @@
 package muster.etcd;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,13 +58,13 @@ final class VoterCheckTest {
     void require_refusesMemberOfAnotherCluster() {
         assertThatThrownBy(() -> require(lastIs(other.member("m1"))))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("m3 belongs to another cluster");
+                .satisfies(error(EtcdError.CLUSTER_UNHEALTHY).containing("reason", "m3 belongs to another cluster"));
     }
 
     @Test
     void require_refusesTwoNamesForOneMember() {
         assertThatThrownBy(() -> require(lastIs(cluster.member("m1"))))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("m1 and m3 are one member");
+                .satisfies(error(EtcdError.CLUSTER_UNHEALTHY).containing("reason", "m1 and m3 are one member"));
     }
 }

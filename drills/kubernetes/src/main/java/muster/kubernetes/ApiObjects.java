@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /** Configures how JSON objects of the Kubernetes API are read. Every text in them is untrusted input. */
 public final class ApiObjects {

@@ -28,10 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.engine.command.ForeignText;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /** Read-only client of one API server, authenticated with a kubeconfig. Thread-safe. */
@@ -182,12 +182,7 @@ public final class ApiServer implements AutoCloseable {
         } catch (TimeoutException e) {
             asked.cancel(true);
             throw new ClusterException(
-                    ErrorMessage.of(
-                            "api-server-silent",
-                            "the API server %s does not answer within %d s",
-                            server,
-                            FIRST_RESPONSE_LIMIT.toSeconds()),
-                    e);
+                    KubernetesError.API_SERVER_SILENT.with(server, FIRST_RESPONSE_LIMIT.toSeconds()), e);
         }
     }
 
@@ -208,11 +203,9 @@ public final class ApiServer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(
-                    ErrorMessage.of("not-kubernetes", "%s is not a Kubernetes API server", server), e);
+            throw new ClusterException(KubernetesError.NOT_KUBERNETES.with(server), e);
         }
-        throw new ClusterException(ErrorMessage.of(
-                "not-kubernetes", "%s answers HTTP %d, but reports no Kubernetes version", server, answer.code()));
+        throw new ClusterException(KubernetesError.NO_KUBERNETES_VERSION.with(server, answer.code()));
     }
 
     private List<Lease> leases(String namespace, List<String> unseen) {
@@ -240,33 +233,27 @@ public final class ApiServer implements AutoCloseable {
             case UNAUTHORIZED -> unauthorized();
             case FORBIDDEN ->
                 new UserException(
-                        ErrorMessage.of("api-server-forbids", "these credentials may not read %s at %s", what, server),
+                        KubernetesError.READ_FORBIDDEN.with(what, server),
                         "grant get, list on nodes and on leases of coordination.k8s.io",
                         error);
             // Fabric8 reports either code if it received no response.
             case 0, -1 -> unreachable(error);
             default ->
                 new ClusterException(
-                        ErrorMessage.of(
-                                "api-server-error",
-                                "%s: %s answers HTTP %d: %s",
-                                what,
-                                server,
-                                error.getCode(),
-                                Kubeconfig.firstLine(error)),
+                        KubernetesError.API_SERVER_ERROR.with(
+                                what, server, error.getCode(), Kubeconfig.firstLine(error)),
                         error);
         };
     }
 
     private UserException unauthorized() {
         return new UserException(
-                ErrorMessage.of(
-                        "api-server-rejects-credentials", "the API server %s rejects these credentials", server),
+                KubernetesError.API_SERVER_REJECTS_CREDENTIALS.with(server),
                 "copy a new kubeconfig from a server, or log in again");
     }
 
     private ClusterException unreachable(Throwable error) {
         return new ClusterException(
-                ErrorMessage.of("api-server-unreachable", "%s", ApiUnreachable.describe(server, error)), error);
+                KubernetesError.API_SERVER_UNREACHABLE.with(ApiUnreachable.describe(server, error)), error);
     }
 }

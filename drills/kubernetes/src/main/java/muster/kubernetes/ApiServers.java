@@ -3,8 +3,8 @@ package muster.kubernetes;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Function;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * The API servers of one cluster, with the credentials for them.
@@ -26,7 +26,7 @@ public record ApiServers(Kubeconfig kubeconfig, List<URI> servers) {
      * @throws ClusterException the last server's, if no server responds
      */
     public <T> T first(Function<URI, T> request) {
-        ClusterException silent = new ClusterException(ErrorMessage.of("no-api-server", "no API server is known"));
+        ClusterException silent = new ClusterException(KubernetesError.NO_API_SERVER.with());
         for (URI server : servers) {
             try {
                 return request.apply(server);

@@ -17,10 +17,10 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,7 @@ public final class Kubeconfig {
         if (current == null || (context != null && !context.equals(current.getName()))) {
             String wanted = context == null ? "current context" : "context called " + context;
             throw UserException.usage(
-                    ErrorMessage.of("kubeconfig-incomplete", "%s has no %s", file, wanted),
+                    KubernetesError.KUBECONFIG_INCOMPLETE.with(file, wanted),
                     contexts.isEmpty()
                             ? Suggestion.of("kubectl config view --kubeconfig %s", file)
                             : Suggestion.of("give --context one of: %s", Suggestion.list(contexts)));
@@ -97,11 +97,7 @@ public final class Kubeconfig {
                             .toString();
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "certificate-unreadable",
-                            "the certificate authority of %s cannot be read: %s",
-                            file,
-                            e.getMessage()),
+                    KubernetesError.CERTIFICATE_UNREADABLE.with(file, e.getMessage()),
                     Suggestion.of("kubectl --kubeconfig %s --context %s version", file, context),
                     e);
         }
@@ -138,14 +134,14 @@ public final class Kubeconfig {
         if (!Files.isRegularFile(file)) {
             throw new UserException(
                     Files.exists(file)
-                            ? ErrorMessage.of("no-such-file", "%s is not a file", file)
-                            : ErrorMessage.of("no-such-file", "%s does not exist", file),
+                            ? KubernetesError.NOT_A_FILE.with(file)
+                            : KubernetesError.NO_SUCH_FILE.with(file),
                     remedy);
         }
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UserException(ErrorMessage.of("file-unreadable", "%s cannot be read", file), remedy, e);
+            throw new UserException(KubernetesError.FILE_UNREADABLE.with(file), remedy, e);
         }
     }
 

@@ -31,7 +31,7 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
     /**
      * Validates the server URL, the token, the certificates and the private key.
      *
-     * @throws muster.engine.history.UserException if one of them is damaged or has expired
+     * @throws muster.engine.error.UserException if one of them is damaged or has expired
      */
     void check() {
         if (!isAddress(config.getMasterUrl())) {

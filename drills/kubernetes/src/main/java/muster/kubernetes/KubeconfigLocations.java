@@ -3,8 +3,8 @@ package muster.kubernetes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -81,7 +81,7 @@ final class KubeconfigLocations {
 
     private static UserException refusal(Path file, int line, String problem) {
         return new UserException(
-                ErrorMessage.of("kubeconfig-invalid", "%s:%d: the kubeconfig %s", file, line, problem),
+                KubernetesError.KUBECONFIG_INVALID.with(file, line, problem),
                 "copy a new kubeconfig from a server (on K3s: /etc/rancher/k3s/k3s.yaml), or correct that line");
     }
 

@@ -15,7 +15,7 @@ public interface MachineCheck {
      * @param node the node's name
      * @param reached the identity that the machine reports
      * @param up the machine's uptime
-     * @throws muster.engine.history.UserException if the machine is not the node, or if the identities do not
+     * @throws muster.engine.error.UserException if the machine is not the node, or if the identities do not
      *     suffice to decide; names both identities
      * @throws InterruptedException if this thread is interrupted
      */

@@ -7,7 +7,7 @@ public interface NodeAccess extends AutoCloseable {
 
     /**
      * Returns a shell on a node. It connects when the first script runs. That script fails with an
-     * {@link muster.engine.history.UserException} if the operator must first grant access.
+     * {@link muster.engine.error.UserException} if the operator must first grant access.
      *
      * @param node the Kubernetes name of the node
      */
@@ -17,8 +17,8 @@ public interface NodeAccess extends AutoCloseable {
      * Forwards a local loopback port to a port on the node's loopback interface, until this object is closed.
      *
      * @return the local port
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
-     * @throws muster.engine.history.UserException if the operator must first grant access
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.UserException if the operator must first grant access
      * @throws InterruptedException if this thread is interrupted
      */
     default int forward(String node, int port) throws InterruptedException {
@@ -30,8 +30,8 @@ public interface NodeAccess extends AutoCloseable {
      *
      * @param host the address, as seen from the node
      * @return the local port
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
-     * @throws muster.engine.history.UserException if this access cannot forward to other hosts, or if the operator
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.UserException if this access cannot forward to other hosts, or if the operator
      *     must first grant access
      * @throws InterruptedException if this thread is interrupted
      */
@@ -40,8 +40,8 @@ public interface NodeAccess extends AutoCloseable {
     /**
      * Reads a node's identity from the node itself.
      *
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
-     * @throws muster.engine.history.UserException if the operator must first grant access, or if the name resolves
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.UserException if the operator must first grant access, or if the name resolves
      *     to another machine
      * @throws InterruptedException if this thread is interrupted
      */

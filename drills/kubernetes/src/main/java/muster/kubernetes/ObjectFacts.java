@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts Kubernetes objects to plain records. */

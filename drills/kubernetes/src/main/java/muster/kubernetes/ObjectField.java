@@ -2,8 +2,8 @@ package muster.kubernetes;
 
 import java.net.URI;
 import java.util.regex.Pattern;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,9 +82,8 @@ public record ObjectField(
     private UserException refused(String what) {
         return new UserException(
                 value == null
-                        ? ErrorMessage.of("object-field-invalid", "%s: %s is not set", object, field)
-                        : ErrorMessage.of(
-                                "object-field-invalid", "%s: %s is not a valid %s: \"%s\"", object, field, what, value),
+                        ? KubernetesError.OBJECT_FIELD_MISSING.with(object, field)
+                        : KubernetesError.OBJECT_FIELD_INVALID.with(object, field, what, value),
                 "find out who wrote that field, and correct it with kubectl");
     }
 }

@@ -1,13 +1,15 @@
 package muster.kubernetes;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,7 +112,7 @@ final class ApiServerTest {
         api.forbids("/api/v1/nodes");
         assertThatThrownBy(server::inspect)
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("may not read nodes");
+                .satisfies(error(KubernetesError.READ_FORBIDDEN).containing("resource", "nodes"));
     }
 
     @Test
@@ -136,7 +138,9 @@ final class ApiServerTest {
     @Test
     void serverError_throwsClusterException() {
         api.says("/api/v1/nodes", 500, "{\"kind\":\"Status\",\"message\":\"etcdserver: request timed out\"}");
-        assertThatThrownBy(server::inspect).isInstanceOf(ClusterException.class).hasMessageContaining("HTTP 500");
+        assertThatThrownBy(server::inspect)
+                .isInstanceOf(ClusterException.class)
+                .satisfies(error(KubernetesError.API_SERVER_ERROR).with("status", 500));
     }
 
     @Test
@@ -144,7 +148,8 @@ final class ApiServerTest {
         api.close();
         assertThatThrownBy(server::inspect)
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("refuses the connection");
+                .satisfies(
+                        error(KubernetesError.API_SERVER_UNREACHABLE).containing("reason", "refuses the connection"));
     }
 
     @Test
@@ -163,6 +168,6 @@ final class ApiServerTest {
         api.forbids("/api/v1/namespaces/muster");
         assertThatThrownBy(() -> server.hasNamespace("muster"))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("may not read the namespace muster");
+                .satisfies(error(KubernetesError.READ_FORBIDDEN).containing("resource", "the namespace muster"));
     }
 }

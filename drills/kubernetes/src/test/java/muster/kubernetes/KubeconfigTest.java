@@ -1,5 +1,6 @@
 package muster.kubernetes;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,7 +117,9 @@ final class KubeconfigTest {
         assertThatThrownBy(() -> Kubeconfig.read(file, null))
                 .as(how)
                 .isInstanceOf(UserException.class)
-                .hasMessageStartingWith("%s:%d: the kubeconfig ".formatted(file, line))
+                .satisfies(error(KubernetesError.KUBECONFIG_INVALID)
+                        .with("file", file)
+                        .with("line", line))
                 .hasNoCause()
                 .message()
                 .doesNotContainIgnoringCase("secr");

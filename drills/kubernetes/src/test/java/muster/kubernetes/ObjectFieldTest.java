@@ -1,11 +1,13 @@
 package muster.kubernetes;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.function.Function;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,8 +58,9 @@ class ObjectFieldTest {
         for (Function<ObjectField, Object> reader : readers) {
             assertThatThrownBy(() -> reader.apply(field(value)))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("node n1: annotation is not a valid ")
-                    .hasMessageContaining("\"");
+                    .satisfies(error(KubernetesError.OBJECT_FIELD_INVALID)
+                            .with("object", "node n1")
+                            .with("field", "annotation"));
         }
         assertThat(ObjectField.isAddress(value)).isFalse();
     }

@@ -3,8 +3,7 @@ package muster.lab;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * The size of the file system that each member has for its data.
@@ -29,13 +28,7 @@ public record DiskLimit(int mebibytes) {
     public DiskLimit {
         if (mebibytes < LEAST || mebibytes > MOST) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "number-out-of-range",
-                            "--disk-limit: %d MiB is not between %d MiB and %d MiB",
-                            mebibytes,
-                            LEAST,
-                            MOST),
-                    "muster lab up --disk-limit 512M");
+                    LabError.DISK_LIMIT_OUT_OF_RANGE.with(mebibytes, LEAST, MOST), "muster lab up --disk-limit 512M");
         }
     }
 
@@ -47,9 +40,7 @@ public record DiskLimit(int mebibytes) {
     public static DiskLimit of(String word) {
         Matcher matcher = WORD.matcher(word.toUpperCase(Locale.ROOT).replace("IB", "iB"));
         if (!matcher.matches()) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-size", "--disk-limit %s: expected a size such as 512M or 1G", word),
-                    "muster lab up --disk-limit 512M");
+            throw UserException.usage(LabError.INVALID_SIZE.with(word), "muster lab up --disk-limit 512M");
         }
         int number = Integer.parseInt(matcher.group("number"));
         return new DiskLimit(matcher.group("unit").equals("G") ? Math.multiplyExact(number, 1024) : number);

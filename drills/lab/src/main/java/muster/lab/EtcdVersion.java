@@ -3,8 +3,7 @@ package muster.lab;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** Reads the version from {@code etcd --version}. */
 final class EtcdVersion {
@@ -28,8 +27,7 @@ final class EtcdVersion {
                 .map(line -> line.substring(BEFORE.length()).strip())
                 .findFirst()
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "version-unknown", "%s --version does not name a version: %s", etcd, result.describe()),
+                        LabError.VERSION_UNKNOWN.with(etcd, result.describe()),
                         "check that it is etcd and runs on this machine"));
     }
 }

@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * Finds libfaketime in the folders of Debian. The library replaces the time functions of the C library, so that a
@@ -42,7 +41,7 @@ final class FakeTime {
      */
     static Path require() {
         return find().orElseThrow(() -> new UserException(
-                ErrorMessage.of("program-missing", "--clocks needs libfaketime, which is not in %s", LIBRARIES),
+                LabError.FAKETIME_MISSING.with(LIBRARIES),
                 "apt-get install --no-install-recommends " + DEBIAN_PACKAGE));
     }
 }

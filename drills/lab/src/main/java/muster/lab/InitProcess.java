@@ -2,8 +2,7 @@ package muster.lab;
 
 import java.time.Duration;
 import java.util.OptionalLong;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 
 /**
  * Identifies the first process of a lab. A process id alone is not sufficient, because the kernel reuses it.
@@ -23,8 +22,7 @@ public record InitProcess(long pid, long startTicks, String bootId) {
      */
     static InitProcess of(long pid) {
         long start = ProcessTable.startTicks(pid)
-                .orElseThrow(() -> new ClusterException(
-                        ErrorMessage.of("lab-not-started", "the lab's init process ended at once")));
+                .orElseThrow(() -> new ClusterException(LabError.INIT_PROCESS_ENDED.with()));
         return new InitProcess(pid, start, ProcessTable.bootId());
     }
 
@@ -50,8 +48,7 @@ public record InitProcess(long pid, long startTicks, String bootId) {
         long giveUp = System.nanoTime() + END_LIMIT.toNanos();
         while (alive()) {
             if (System.nanoTime() > giveUp) {
-                throw new ClusterException(
-                        ErrorMessage.of("lab-not-ended", "the lab's init process %d does not end", pid));
+                throw new ClusterException(LabError.LAB_NOT_ENDED.with(pid));
             }
             Thread.sleep(Duration.ofMillis(5));
         }

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.exam.TypedCommand;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 
 /** A running lab. */
 public final class Lab {
@@ -64,11 +63,7 @@ public final class Lab {
             Lab lab = running.get();
             if (!lab.facts.spec().serves(spec)) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "lab-has-another-shape",
-                                "a lab with %s is up, not one with %s",
-                                lab.facts.spec().describe(),
-                                spec.describe()),
+                        LabError.LAB_HAS_ANOTHER_SHAPE.with(lab.facts.spec().describe(), spec.describe()),
                         Suggestion.of("muster lab down && %s", spec.command()));
             }
             return new Started(lab.facts.ephemeral() && !ephemeral ? lab.makePersistent() : lab, true);
@@ -94,8 +89,7 @@ public final class Lab {
      * @throws UserException if there is none; suggests the command that starts one
      */
     public static Lab require(Path path) {
-        return find(path)
-                .orElseThrow(() -> new UserException(ErrorMessage.of("no-lab", "no lab is up"), "muster lab up"));
+        return find(path).orElseThrow(() -> new UserException(LabError.NO_LAB.with(), "muster lab up"));
     }
 
     /**
@@ -121,17 +115,11 @@ public final class Lab {
      */
     public UserException without(String store) {
         if (!LabSite.STORES.contains(store)) {
-            return new UserException(
-                    ErrorMessage.of("drill-needs-k3s", "a lab has no store %s: it needs a K3s cluster", store),
-                    "give --site NAME");
+            return new UserException(LabError.DRILL_NEEDS_K3S.with(store), "give --site NAME");
         }
         boolean postgres = store.equals(LabSite.POSTGRES);
         return new UserException(
-                ErrorMessage.of(
-                        "lab-without-store",
-                        "the running lab has %s, and no %s",
-                        facts.spec().describe(),
-                        postgres ? "PostgreSQL" : "etcd"),
+                LabError.LAB_WITHOUT_STORE.with(facts.spec().describe(), postgres ? "PostgreSQL" : "etcd"),
                 Suggestion.of(
                         "muster lab down && %s", (postgres ? facts.spec().withPostgres() : LabSpec.USUAL).command()));
     }
@@ -234,7 +222,7 @@ public final class Lab {
                 .run(ShellCommand.of("sh", script, verb, member.name()), START_LIMIT);
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("server-not-started", "%s does not start: %s", member.name(), result.errorText()),
+                    LabError.SERVER_NOT_STARTED.with(member.name(), result.errorText()),
                     Suggestion.of("muster lab logs %s", member.name()));
         }
         return result.describe();
@@ -249,7 +237,7 @@ public final class Lab {
         List<Long> pids = ProcessTable.withArgument(
                 folder.argument(member(member).name()), facts.first().pid());
         if (pids.isEmpty()) {
-            throw new UserException(ErrorMessage.of("server-not-running", "%s does not run", member), "muster lab up");
+            throw new UserException(LabError.SERVER_NOT_RUNNING.with(member), "muster lab up");
         }
         for (long pid : pids) {
             List<Long> children = ProcessHandle.of(pid).stream()
@@ -339,7 +327,7 @@ public final class Lab {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of("unknown-member", "the lab has no member %s", name),
+                        LabError.UNKNOWN_MEMBER.with(name),
                         Suggestion.of("it has %s", Suggestion.list(facts.spec().names()))));
     }
 
@@ -372,8 +360,7 @@ public final class Lab {
             return Codec.read(LabFacts.class, Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-unreadable", "the lab's description %s cannot be read: %s", file, e.getMessage()),
+                    LabError.DESCRIPTION_UNREADABLE.with(file, e.getMessage()),
                     Suggestion.of("if no lab is up, delete it: rm %s", file),
                     e);
         }

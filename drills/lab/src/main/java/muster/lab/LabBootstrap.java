@@ -3,8 +3,7 @@ package muster.lab;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 
 /**
  * A lab that is starting: the process {@code unshare}, and its child, which is the lab's init process. The first
@@ -13,8 +12,6 @@ import muster.engine.history.ClusterException;
  * @param process the process {@code unshare}
  */
 public record LabBootstrap(Process process) {
-
-    private static final String GONE = "the lab's init process ended while the lab came up";
 
     /** Returns the id of the first process; empty if it has not started yet or has ended. */
     Optional<Long> pid() {
@@ -27,7 +24,7 @@ public record LabBootstrap(Process process) {
      * @throws ClusterException if it has ended
      */
     public InitProcess first() {
-        return InitProcess.of(pid().orElseThrow(() -> new ClusterException(ErrorMessage.of("lab-gone", "%s", GONE))));
+        return InitProcess.of(pid().orElseThrow(() -> new ClusterException(LabError.LAB_GONE.with())));
     }
 
     /**
@@ -39,7 +36,7 @@ public record LabBootstrap(Process process) {
         try (Writer pipe = process.outputWriter()) {
             pipe.write("stay\n");
         } catch (IOException e) {
-            throw new ClusterException(ErrorMessage.of("lab-gone", "%s", GONE), e);
+            throw new ClusterException(LabError.LAB_GONE.with(), e);
         }
     }
 

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
-import muster.engine.history.UserException;
 
 /**
  * The paths of a lab's files.
@@ -63,10 +62,7 @@ public record LabFolder(Path path) {
                 return path.toRealPath();
             }
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("lab-unreadable", "the lab's folder %s cannot be read: %s", path, e),
-                    "make it readable",
-                    e);
+            throw new UserException(LabError.FOLDER_UNREADABLE.with(path, e), "make it readable", e);
         }
         return withoutLinks(parent).resolve(path.getFileName());
     }
@@ -120,9 +116,7 @@ public record LabFolder(Path path) {
     /** Refuses a lab whose scripts for PostgreSQL, or else for etcd, lack the verbs of this version of Muster. */
     void requireCurrentScripts(boolean postgres) {
         if (!Files.exists(postgres ? path.resolve("server-copies.sh") : memberScript())) {
-            throw new UserException(
-                    ErrorMessage.of("lab-of-earlier-version", "an earlier version of Muster started this lab"),
-                    "muster lab down && muster lab up");
+            throw new UserException(LabError.LAB_OF_EARLIER_VERSION.with(), "muster lab down && muster lab up");
         }
     }
 
@@ -258,9 +252,7 @@ public record LabFolder(Path path) {
             deleteAll(path);
         } catch (IOException | UncheckedIOException e) {
             throw new UserException(
-                    ErrorMessage.of("lab-not-deleted", "the lab's folder %s cannot be deleted: %s", path, e),
-                    "delete it as the user who started the lab",
-                    e);
+                    LabError.FOLDER_NOT_DELETED.with(path, e), "delete it as the user who started the lab", e);
         }
     }
 
@@ -278,7 +270,7 @@ public record LabFolder(Path path) {
     /** Returns the error for a folder that cannot be written. */
     public UserException unwritable(IOException cause) {
         return new UserException(
-                ErrorMessage.of("lab-not-written", "the lab's folder %s cannot be written: %s", path, cause),
+                LabError.LAB_NOT_WRITTEN.with(path, cause),
                 "make it writable, or set MUSTER_STATE_HOME to another folder",
                 cause);
     }

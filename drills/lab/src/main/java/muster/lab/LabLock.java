@@ -10,9 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +45,7 @@ public final class LabLock implements AutoCloseable {
             while (tryLock(channel) == null) {
                 if (System.nanoTime() > giveUp) {
                     throw new UserException(
-                            ErrorMessage.of(
-                                    "lab-locked",
-                                    "another command has been changing the lab for more than %d s",
-                                    LIMIT.toSeconds()),
+                            LabError.LAB_LOCKED.with(LIMIT.toSeconds()),
                             Suggestion.of("fuser -v %s shows which", file));
                 }
                 if (!announced) {

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 
 /**
  * Runs a program to completion in its own session. Ctrl-C in the terminal does not reach it, and it can be killed
@@ -133,8 +132,7 @@ public final class LabProcess {
                 attempts++;
             }
             if (attempts == KILLS) {
-                throw new ClusterException(
-                        ErrorMessage.of("process-not-ended", "the process group %d cannot be killed", leader.pid()));
+                throw new ClusterException(LabError.PROCESS_NOT_ENDED.with(leader.pid()));
             }
         } catch (InterruptedException e) {
             interrupted = true;

@@ -5,13 +5,12 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 
 /**
  * Builds the fault scripts for a PostgreSQL server. Every recovery ends with {@code rejoin}: while a server was away another may have become the
@@ -68,10 +67,7 @@ final class LabServerFaults {
         Member member = jump.member();
         if (!spec.clocks()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-own-clock",
-                            "%s uses the machine's clock, because it was started without libfaketime",
-                            member.name()),
+                    LabError.NO_OWN_CLOCK.with(member.name()),
                     Suggestion.of("muster lab down && %s", spec.withClocks().command()));
         }
         String seconds = String.valueOf(jump.by().toSeconds());
@@ -91,10 +87,7 @@ final class LabServerFaults {
             case ResolvedAction.CancelWaiting cancel -> command("cancel-waiting", cancel.member());
             case ResolvedAction.Replace replace ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "postgres-has-no-members",
-                                "%s: only members of etcd can be replaced",
-                                replace.member().name()),
+                        LabError.POSTGRES_HAS_NO_MEMBERS.with(replace.member().name()),
                         "use the action rebuild in the drill");
             case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw LabSite.noDisk(action.member());

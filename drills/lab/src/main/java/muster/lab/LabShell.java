@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 
 /**
  * Runs commands on a node of the lab: in its network namespace and in the lab's PID namespace, as the lab's root
@@ -45,12 +44,7 @@ final class LabShell implements Shell {
         words.addAll(List.of("sh", "-c", command.text()));
         LabProcess.Result result = LabProcess.run(words, deadline);
         if (!result.inTime()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "script-killed",
-                    "%s: the command was killed after %d ms: %s",
-                    node,
-                    deadline.toMillis(),
-                    result.describe()));
+            throw new ClusterException(LabError.SCRIPT_KILLED.with(node, deadline.toMillis(), result.describe()));
         }
         if (!result.ok()) {
             // A failure of nsenter looks like a failure of the script. Therefore check whether the lab has ended in
@@ -62,8 +56,7 @@ final class LabShell implements Shell {
 
     private void requireFirst() {
         if (!init.alive()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "lab-gone", "%s cannot be reached: the lab's init process %d is gone", node, init.pid()));
+            throw new ClusterException(LabError.INIT_PROCESS_GONE.with(node, init.pid()));
         }
     }
 }

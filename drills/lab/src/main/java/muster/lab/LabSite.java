@@ -11,13 +11,12 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /** A lab that is up, as a site for one of its stores. It reaches its nodes from inside the lab and from outside alike. */
@@ -129,12 +128,7 @@ public final class LabSite implements Site {
 
     private static UserException unknown(ResolvedAction action, String word) {
         return new UserException(
-                ErrorMessage.of(
-                        "action-not-possible",
-                        "%s: the lab does not support the action %s on etcd",
-                        action.member().name(),
-                        word),
-                "muster drills");
+                LabError.ACTION_NOT_POSSIBLE.with(action.member().name(), word), "muster drills");
     }
 
     @Override
@@ -214,12 +208,7 @@ public final class LabSite implements Site {
 
     /** The lab's nodes have no disks of their own. */
     static UserException noDisk(Member member) {
-        return new UserException(
-                ErrorMessage.of(
-                        "fault-needs-k3s",
-                        "%s: the permanent loss of a disk is supported on K3s clusters only",
-                        member.name()),
-                "choose another drill: muster drills");
+        return new UserException(LabError.FAULT_NEEDS_K3S.with(member.name()), "choose another drill: muster drills");
     }
 
     private LabServerFaults serverFaults() {

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,22 +38,13 @@ public record LabSpec(
      */
     public LabSpec {
         if (etcd != 0 && etcd != 3 && etcd != 5) {
-            throw UserException.usage(
-                    ErrorMessage.of("number-out-of-range", "--etcd %d: a lab has 3 or 5 etcd members, or 0", etcd),
-                    "muster lab up --etcd 3");
+            throw UserException.usage(LabError.INVALID_ETCD_COUNT.with(etcd), "muster lab up --etcd 3");
         }
         if (postgres != 0 && postgres != 2 && postgres != 3) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "number-out-of-range",
-                            "--postgres %d: a lab has 2 or 3 PostgreSQL servers, or 0",
-                            postgres),
-                    "muster lab up --postgres 2");
+            throw UserException.usage(LabError.INVALID_POSTGRES_COUNT.with(postgres), "muster lab up --postgres 2");
         }
         if (etcd == 0 && postgres == 0) {
-            throw UserException.usage(
-                    ErrorMessage.of("lab-without-store", "--etcd 0: a lab needs a store"),
-                    "muster lab up --etcd 0 --postgres 2");
+            throw UserException.usage(LabError.NO_STORE_REQUESTED.with(), "muster lab up --etcd 0 --postgres 2");
         }
     }
 

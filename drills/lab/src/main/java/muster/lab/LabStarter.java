@@ -17,10 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LabStarter {
 
-    private static final String PORT_TAKEN = "port-taken";
     private static final int PORT_ROUNDS = 3;
     private static final Duration NETWORK_LIMIT = Duration.ofSeconds(60);
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(45);
@@ -64,7 +62,7 @@ final class LabStarter {
             try {
                 return startOnce(ephemeral);
             } catch (UserException e) {
-                if (left == 1 || !e.code().equals(PORT_TAKEN)) {
+                if (left == 1 || e.error().template() != LabError.PORT_TAKEN) {
                     throw e;
                 }
             }
@@ -159,16 +157,13 @@ final class LabStarter {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's init process cannot be read"), e);
+            throw new ClusterException(LabError.INIT_PROCESS_UNREADABLE.with(), e);
         } finally {
             watchdog.interrupt();
         }
         if (late.get()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-network-slow",
-                            "the lab's network was not ready after %d s; the machine may be too busy",
-                            NETWORK_LIMIT.toSeconds()),
+                    LabError.LAB_NETWORK_SLOW.with(NETWORK_LIMIT.toSeconds()),
                     "muster lab up, again when the machine is less busy");
         }
         throw exitReason();
@@ -188,18 +183,14 @@ final class LabStarter {
     private UserException exitReason() throws InterruptedException {
         String text = Lab.lastLine(folder.firstProcessLog());
         if (text.contains("cannot listen on")) {
-            return new UserException(
-                    ErrorMessage.of("port-taken", "%s", text), "muster lab up, again: it takes other ports");
+            return new UserException(LabError.PORT_TAKEN.with(text), "muster lab up, again: it takes other ports");
         }
         Optional<UserException> forbidden = Namespaces.forbidden();
         if (forbidden.isPresent()) {
             return forbidden.get();
         }
         return new UserException(
-                ErrorMessage.of(
-                        "lab-not-started",
-                        "the lab did not come up: %s",
-                        (text.isEmpty() ? "its init process ended without a message" : text)),
+                LabError.LAB_NOT_STARTED.with((text.isEmpty() ? "its init process ended without a message" : text)),
                 "muster doctor shows what this machine lacks");
     }
 
@@ -237,7 +228,7 @@ final class LabStarter {
 
     private UserException unhealthy(String what, String name) {
         return new UserException(
-                ErrorMessage.of("lab-not-started", "%s; its last message: %s", what, Lab.lastLine(folder.log(name))),
+                LabError.MEMBER_NOT_READY.with(what, Lab.lastLine(folder.log(name))),
                 "check whether the machine is overloaded or its disk is full, then muster lab up");
     }
 
@@ -253,8 +244,7 @@ final class LabStarter {
         String primary = spec.servers().getFirst();
         Shell.Result set = site.shell(primary).run(site.serverCommand("set-password", primary), PASSWORD_LIMIT);
         if (!set.ok()) {
-            throw new ClusterException(
-                    ErrorMessage.of("lab-not-started", "the lab's password cannot be set: %s", set.describe()));
+            throw new ClusterException(LabError.PASSWORD_NOT_SET.with(set.describe()));
         }
         long giveUp = System.nanoTime() + PASSWORD_LIMIT.toNanos();
         for (LabFacts.LabMember member : facts.members()) {
@@ -302,8 +292,7 @@ final class LabStarter {
         Long inner = holders.get(node);
         Long pid = inner == null ? null : outer.get(inner);
         if (pid == null) {
-            throw new ClusterException(
-                    ErrorMessage.of("lab-gone", "the network namespace of %s does not exist any more", node));
+            throw new ClusterException(LabError.NAMESPACE_GONE.with(node));
         }
         return pid;
     }

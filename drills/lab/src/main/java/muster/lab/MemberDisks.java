@@ -1,11 +1,10 @@
 package muster.lab;
 
 import muster.engine.cluster.FaultScripts;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 
 /** The separate file systems for the data of the lab's members, if the lab has them. */
 final class MemberDisks {
@@ -26,10 +25,7 @@ final class MemberDisks {
     FaultScripts fill(Member member) {
         if (spec.disk() == null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-own-disk",
-                            "%s has no separate file system to fill: its data is in the lab's directory",
-                            member.name()),
+                    LabError.NO_OWN_DISK.with(member.name()),
                     Suggestion.of(
                             "muster lab down && %s", spec.with(DiskLimit.USUAL).command()));
         }

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * Determines whether this user may create namespaces, and which kernel setting prevents it (user_namespaces(7),
@@ -52,7 +51,7 @@ final class Namespaces {
     static UserException explain(String error, boolean ordinaryUser, UnaryOperator<String> setting) {
         if (!ordinaryUser) {
             return new UserException(
-                    ErrorMessage.of("no-namespaces", "root cannot create namespaces here: %s", error),
+                    LabError.ROOT_NAMESPACES_FAIL.with(error),
                     "if this is a container, start it with --privileged, or run Muster outside it");
         }
         for (Map.Entry<String, String> each : List.of(
@@ -64,21 +63,14 @@ final class Namespaces {
                 Map.entry("user.max_mnt_namespaces", "0"))) {
             if (setting.apply(each.getKey()).equals(each.getValue())) {
                 return new UserException(
-                        ErrorMessage.of(
-                                "no-namespaces",
-                                "an ordinary user cannot create namespaces here: the kernel's setting %s is %s",
-                                each.getKey(),
-                                each.getValue()),
+                        LabError.USER_NAMESPACES_DISABLED.with(each.getKey(), each.getValue()),
                         Suggestion.of(
                                 "as root: sysctl -w %s=%s; or run Muster as root",
                                 each.getKey(), allowing(each.getKey(), each.getValue())));
             }
         }
         return new UserException(
-                ErrorMessage.of(
-                        "no-namespaces",
-                        "an ordinary user cannot create namespaces here, for a reason that no known setting explains: %s",
-                        error),
+                LabError.USER_NAMESPACES_FAIL.with(error),
                 "run Muster as root; in a container, start it with --privileged");
     }
 

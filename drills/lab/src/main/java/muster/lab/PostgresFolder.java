@@ -9,8 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * The folder with the programs of one major version of PostgreSQL on Debian. The server programs are not on the
@@ -62,11 +61,7 @@ record PostgresFolder(Path path, int major) {
      */
     static PostgresFolder require() {
         return find().orElseThrow(() -> new UserException(
-                ErrorMessage.of(
-                        "program-missing",
-                        "the lab needs PostgreSQL %d or newer (the servers), which is not in %s",
-                        OLDEST,
-                        VERSIONS),
+                LabError.POSTGRES_MISSING.with(OLDEST, VERSIONS),
                 "apt-get install --no-install-recommends " + DEBIAN_PACKAGE));
     }
 
@@ -81,8 +76,7 @@ record PostgresFolder(Path path, int major) {
         String[] words = result.describe().split(" ", -1);
         if (!result.ok() || words.length < 3) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "version-unknown", "%s --version does not name a version: %s", postgres, result.describe()),
+                    LabError.VERSION_UNKNOWN.with(postgres, result.describe()),
                     "check that it is PostgreSQL and runs on this machine");
         }
         return words[2];

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /** The external programs that the lab requires. */
 enum Program {
@@ -89,8 +88,7 @@ enum Program {
 
     private UserException missing(Set<Program> with, String searchPath) {
         return new UserException(
-                ErrorMessage.of(
-                        "program-missing", "the lab needs %s (%s), which is not on this machine", command, purpose),
+                LabError.PROGRAM_MISSING.with(command, purpose),
                 Suggestion.of(
                         "%s",
                         ShellCommand.of("apt-get", "install", "--no-install-recommends")

@@ -8,8 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * Chooses the loopback ports for a lab's PostgreSQL servers. Uses fixed default ports if all of them are free, so
@@ -48,10 +47,7 @@ final class RelayPorts {
         try {
             return bind(Collections.nCopies(count, 0));
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("no-free-port", "no free port on 127.0.0.1: %s", e.getMessage()),
-                    "ss -ltn shows what listens",
-                    e);
+            throw new UserException(LabError.NO_FREE_PORT.with(e.getMessage()), "ss -ltn shows what listens", e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 
 /**
  * The requirements of the lab on this machine. Used by {@code muster doctor} and at the start of

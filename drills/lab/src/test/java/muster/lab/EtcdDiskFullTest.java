@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,8 +14,8 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ final class EtcdDiskFullTest {
     void memberWithoutSeparateDisk_isRefusedWithTheLabCommand() {
         assertThatThrownBy(() -> new MemberDisks(lab.folder(), LabSpec.USUAL).fill(one))
                 .isInstanceOf(UserException.class)
-                .hasMessage("m1 has no separate file system to fill: its data is in the lab's directory")
+                .satisfies(error(LabError.NO_OWN_DISK).with("member", "m1"))
                 .extracting(e -> ((UserException) e).remedy())
                 .isEqualTo("muster lab down && muster lab up --etcd 3 --timers stock --disk-limit 512M");
     }

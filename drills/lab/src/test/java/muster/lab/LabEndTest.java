@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,7 @@ final class LabEndTest {
         assertThat(Lab.find(folder())).isEmpty();
         assertThatThrownBy(() -> Lab.require(folder()))
                 .isInstanceOf(UserException.class)
-                .hasMessage("no lab is up");
+                .satisfies(error(LabError.NO_LAB));
     }
 
     @Test
@@ -238,7 +239,7 @@ final class LabEndTest {
         Files.writeString(temp.resolve("file"), "in the way");
         assertThatThrownBy(() -> Lab.up(temp.resolve("file/lab"), LabSpec.USUAL, true, text -> {}))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("cannot be written")
+                .satisfies(error(LabError.LAB_NOT_WRITTEN))
                 .extracting(e -> ((UserException) e).remedy())
                 .asString()
                 .contains("MUSTER_STATE_HOME");
@@ -250,7 +251,7 @@ final class LabEndTest {
         Files.writeString(folder().resolve("lab.json"), "{");
         assertThatThrownBy(() -> Lab.find(folder()))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("lab.json cannot be read");
+                .satisfies(error(LabError.DESCRIPTION_UNREADABLE).containing("file", "lab.json"));
         assertThat(folder().resolve("lab.json").toFile().delete()).isTrue();
     }
 

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,7 @@ import java.time.Duration;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.ShellContract;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,6 @@ final class LabShellTest extends ShellContract {
         InitProcess gone = new InitProcess(ProcessHandle.current().pid(), 1, ProcessTable.bootId());
         assertThatThrownBy(() -> new LabShell(gone, "n1", 1).run(ShellCommand.script("true"), Duration.ofSeconds(5)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("n1 cannot be reached: the lab's init process");
+                .satisfies(error(LabError.INIT_PROCESS_GONE).with("node", "n1"));
     }
 }

@@ -1,12 +1,13 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,11 +31,13 @@ final class LabSpecTest {
 
     @Test
     void invalidOrEmptySpec_isRefused() {
-        assertThatThrownBy(() -> new LabSpec(2, TimerProfile.STOCK, 0)).hasMessageStartingWith("--etcd 2: ");
-        assertThatThrownBy(() -> new LabSpec(3, TimerProfile.STOCK, 1)).hasMessageStartingWith("--postgres 1: ");
+        assertThatThrownBy(() -> new LabSpec(2, TimerProfile.STOCK, 0))
+                .satisfies(error(LabError.INVALID_ETCD_COUNT).with("value", 2));
+        assertThatThrownBy(() -> new LabSpec(3, TimerProfile.STOCK, 1))
+                .satisfies(error(LabError.INVALID_POSTGRES_COUNT).with("value", 1));
         assertThatThrownBy(() -> new LabSpec(0, TimerProfile.STOCK, 0))
                 .isInstanceOf(UserException.class)
-                .hasMessage("--etcd 0: a lab needs a store");
+                .satisfies(error(LabError.NO_STORE_REQUESTED));
     }
 
     @Test

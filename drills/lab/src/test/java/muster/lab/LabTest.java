@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,7 +103,9 @@ final class LabTest {
     void up_withAnotherSpecIsRefusedWithTheCommand() {
         assertThatThrownBy(() -> Lab.up(folder(), new LabSpec(5, TimerProfile.K3S, 0), false, reported::add))
                 .isInstanceOf(UserException.class)
-                .hasMessage("a lab with 3 etcd members, stock timers is up, not one with 5 etcd members, k3s timers")
+                .satisfies(error(LabError.LAB_HAS_ANOTHER_SHAPE)
+                        .with("running", "3 etcd members, stock timers")
+                        .with("requested", "5 etcd members, k3s timers"))
                 .extracting(e -> ((UserException) e).remedy())
                 .isEqualTo("muster lab down && muster lab up --etcd 5 --timers k3s");
     }
@@ -123,7 +126,7 @@ final class LabTest {
         assertThat(lab().log("m3")).isNotEmptyFile();
         assertThatThrownBy(() -> lab().log("m4"))
                 .isInstanceOf(UserException.class)
-                .hasMessage("the lab has no member m4");
+                .satisfies(error(LabError.UNKNOWN_MEMBER).with("member", "m4"));
     }
 
     @Test

@@ -1,10 +1,11 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.Test;
 
 /** The errors on machines that cannot run the lab, and that this one can. */
@@ -20,7 +21,7 @@ final class RequirementsTest {
     void missingProgram_isNamedWithThePackagesToInstall() {
         assertThatThrownBy(() -> Program.ETCD.require("/nowhere:relative"))
                 .isInstanceOf(UserException.class)
-                .hasMessage("the lab needs etcd (the members), which is not on this machine")
+                .satisfies(error(LabError.PROGRAM_MISSING).with("program", "etcd"))
                 .extracting(e -> ((UserException) e).remedy())
                 .isEqualTo(
                         "apt-get install --no-install-recommends etcd-server socat iproute2 nftables perl-base util-linux");
@@ -29,7 +30,10 @@ final class RequirementsTest {
     @Test
     void forbiddingSetting_isNamedWithItsRemedy() {
         UserException debian = ordinary(Map.of("kernel.unprivileged_userns_clone", "0"));
-        assertThat(debian).hasMessageContaining("kernel.unprivileged_userns_clone is 0");
+        assertThat(debian)
+                .satisfies(error(LabError.USER_NAMESPACES_DISABLED)
+                        .with("setting", "kernel.unprivileged_userns_clone")
+                        .with("value", 0));
         assertThat(debian.remedy()).contains("sysctl -w kernel.unprivileged_userns_clone=1");
 
         UserException ubuntu = ordinary(Map.of("kernel.apparmor_restrict_unprivileged_userns", "1"));
@@ -42,13 +46,17 @@ final class RequirementsTest {
 
     @Test
     void unknownCause_keepsTheOriginalError() {
-        assertThat(ordinary(Map.of())).hasMessageContaining("unshare failed: Operation not permitted");
+        assertThat(ordinary(Map.of()))
+                .satisfies(error(LabError.USER_NAMESPACES_FAIL)
+                        .containing("reason", "unshare failed: Operation not permitted"));
     }
 
     @Test
     void root_isNotAdvisedToBecomeRoot() {
         UserException explained = Namespaces.explain("unshare failed: Operation not permitted", false, name -> "0");
-        assertThat(explained).hasMessage("root cannot create namespaces here: unshare failed: Operation not permitted");
+        assertThat(explained)
+                .satisfies(
+                        error(LabError.ROOT_NAMESPACES_FAIL).with("reason", "unshare failed: Operation not permitted"));
         assertThat(explained.remedy()).contains("--privileged");
     }
 

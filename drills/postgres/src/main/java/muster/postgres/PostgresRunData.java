@@ -9,16 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RecoveredWrites;
-import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.error.PostgresError;
 import muster.postgres.wal.Lsn;
 
 /** Creates, reads back and removes one run's data on the primary. Each step is idempotent and is retried until the deadline. */
@@ -52,8 +52,7 @@ final class PostgresRunData {
                 primary("served a read", until, (primary, connection) -> number(connection, schema.countTables()));
         if (tables > 0) {
             throw new UserException(
-                    ErrorMessage.of("run-data-exists", "the schema %s already exists", schema.name()),
-                    Suggestion.of("psql -c %s", schema.drop()));
+                    PostgresError.RUN_DATA_EXISTS.with(schema.name()), Suggestion.of("psql -c %s", schema.drop()));
         }
         primary("created the run's schema", until, (primary, connection) -> {
             connection.setAutoCommit(false);
@@ -99,12 +98,7 @@ final class PostgresRunData {
             return writes(server, connection);
         } catch (SQLException e) {
             throw new ClusterException(
-                    ErrorMessage.of(
-                            "run-data-unreadable",
-                            "the run's writes cannot be read on %s: %s",
-                            server.name(),
-                            PostgresOutcomes.describe(e)),
-                    e);
+                    PostgresError.RUN_DATA_UNREADABLE.with(server.name(), PostgresOutcomes.describe(e)), e);
         }
     }
 
@@ -174,9 +168,7 @@ final class PostgresRunData {
                 }
             }
             if (primaries.size() > 1) {
-                throw new ClusterException(ErrorMessage.of(
-                        "two-primaries",
-                        "more than one server is a primary (%s): it is undecided which writes are valid",
+                throw new ClusterException(PostgresError.TWO_PRIMARIES.with(
                         String.join(", ", primaries.stream().map(Member::name).toList())));
             }
             if (primaries.size() == 1) {
@@ -190,8 +182,7 @@ final class PostgresRunData {
                 }
             }
             if (System.nanoTime() >= untilNanos) {
-                throw new ClusterException(
-                        ErrorMessage.of("no-primary", "no primary %s: %s", what, String.join("; ", errors)));
+                throw new ClusterException(PostgresError.NO_PRIMARY.with(what, String.join("; ", errors)));
             }
             Thread.sleep(PAUSE);
         }

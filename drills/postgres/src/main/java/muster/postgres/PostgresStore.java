@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Evidence;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
 import muster.engine.history.TraceContext;
-import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
+import muster.postgres.error.PostgresError;
 import muster.postgres.reconcile.RetainedRows;
 import muster.postgres.reconcile.SalvageReport;
 import muster.postgres.reconcile.Unsalvageable;
@@ -146,7 +146,7 @@ public final class PostgresStore implements Store {
     /**
      * {@inheritDoc}
      *
-     * @throws muster.engine.history.UserException if the run's schema already exists
+     * @throws muster.engine.error.UserException if the run's schema already exists
      */
     @Override
     public void prepare(String run, Duration deadline) throws InterruptedException {
@@ -168,13 +168,7 @@ public final class PostgresStore implements Store {
                     report.rows(),
                     report.lost().stream().map(Unsalvageable::sentence).toList()));
         } catch (UserException e) {
-            throw new ClusterException(
-                    ErrorMessage.of(
-                            "lost-rows-not-saved",
-                            "the rows that %s lost could not be saved: %s",
-                            retainedData.name(),
-                            e.getMessage()),
-                    e);
+            throw new ClusterException(PostgresError.LOST_ROWS_NOT_SAVED.with(retainedData.name(), e.getMessage()), e);
         }
     }
 

@@ -57,7 +57,8 @@ final class PrimaryResolver implements AutoCloseable {
         this.connections = connections;
         members.forEach(member -> servers.put(member, new LastState()));
         for (Member member : members) {
-            pollers.add(Thread.ofVirtual().name("scout-" + member.name()).start(() -> watch(member)));
+            pollers.add(
+                    Thread.ofVirtual().name("primary-resolver-" + member.name()).start(() -> watch(member)));
         }
     }
 

@@ -1,5 +1,6 @@
 package muster.postgres;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,15 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresAccess;
+import muster.postgres.error.PostgresError;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,7 +152,7 @@ final class FailoverTest {
             assertThat(view().leadership()).isInstanceOf(LeadershipView.ConflictingLeaders.class);
             assertThatThrownBy(() -> store.readBack(RUN, LIMIT))
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageContaining("more than one server is a primary (p1, p2)");
+                    .satisfies(error(PostgresError.TWO_PRIMARIES).with("servers", "p1, p2"));
         }
     }
 
@@ -195,8 +197,9 @@ final class FailoverTest {
             assertThat(view().leadership()).isInstanceOf(LeadershipView.NoLeader.class);
             assertThatThrownBy(() -> store.readBack(RUN, Duration.ofMillis(500)))
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageContaining("p2: a standby")
-                    .hasMessageContaining("p1: ");
+                    .satisfies(error(PostgresError.NO_PRIMARY)
+                            .containing("errors", "p2: a standby")
+                            .containing("errors", "p1: "));
         }
     }
 
@@ -208,7 +211,7 @@ final class FailoverTest {
         }
         assertThatThrownBy(() -> store.prepare(RUN, LIMIT))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("muster_run_failover");
+                .satisfies(error(PostgresError.RUN_DATA_EXISTS).containing("schema", "muster_run_failover"));
         assertThat(store.readBack(RUN, LIMIT)).hasSize(1);
     }
 }

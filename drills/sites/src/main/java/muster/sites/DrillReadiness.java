@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.doctor.NewestSnapshot;
 import muster.kubernetes.doctor.NodeCheckup;
 import muster.kubernetes.site.SiteServer;
+import muster.sites.error.SiteError;
 
 /** Checks that the servers of a K3s cluster meet a drill's requirements. Read-only. */
 final class DrillReadiness {
@@ -34,7 +34,7 @@ final class DrillReadiness {
      *
      * @throws UserException if the login on a server is not root, if a server lacks a program, or if the drill causes quorum loss and there
      *     is no recent snapshot
-     * @throws muster.engine.history.ClusterException if a server cannot be reached
+     * @throws muster.engine.error.ClusterException if a server cannot be reached
      */
     void require(Drill drill) throws InterruptedException {
         Map<String, NodeCheckup> checkups = new TreeMap<>();
@@ -43,17 +43,12 @@ final class DrillReadiness {
                     NodeCheckup.of(server.node(), access.shell(server.node()), server.data() + "/server/db");
             if (checkup.user() != 0) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "root-needed",
-                                "the login on %s has user ID %d; drills need root",
-                                server.node(),
-                                checkup.user()),
+                        SiteError.ROOT_NEEDED.with(server.node(), checkup.user()),
                         Suggestion.of("muster doctor --site %s", site));
             }
             if (!checkup.lacks().isEmpty()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "program-missing", "%s lacks %s", server.node(), String.join(", ", checkup.lacks())),
+                        SiteError.PROGRAM_MISSING.with(server.node(), String.join(", ", checkup.lacks())),
                         Suggestion.of("muster doctor --site %s", site));
             }
             checkups.put(server.node(), checkup);
@@ -68,9 +63,7 @@ final class DrillReadiness {
             return;
         }
         throw new UserException(
-                ErrorMessage.of(
-                        "no-snapshot",
-                        "%s causes quorum loss, and %s has no etcd snapshot from the last 24 hours%s",
+                SiteError.NO_SNAPSHOT.with(
                         drill.name(),
                         site,
                         newest.map(snapshot -> ": " + snapshot.describe()).orElse("")),

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 import muster.engine.run.StatusProbe;
 import muster.etcd.EtcdAccess;
 import muster.etcd.EtcdStore;
@@ -33,6 +32,7 @@ import muster.kubernetes.ssh.SshAccess;
 import muster.lab.LabSite;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
+import muster.sites.error.SiteError;
 import muster.sites.hosts.PostgresFaultHosts;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -60,11 +60,7 @@ public final class HostCluster implements RegisteredSite {
             case LabSite.POSTGRES -> postgres(drill, policy);
             default ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "drill-needs-k3s",
-                                "%s needs a K3s cluster; %s consists of plain hosts",
-                                drill.name(),
-                                entry.name()),
+                        SiteError.DRILL_NOT_FOR_HOSTS.with(drill.name(), entry.name()),
                         "choose another drill: muster drills");
         };
     }
@@ -108,7 +104,7 @@ public final class HostCluster implements RegisteredSite {
     private OpenCluster etcd(FaultPolicy policy) throws InterruptedException {
         if (hosts.etcd().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of("lab-without-store", "%s has no etcd", entry.name()),
+                    SiteError.LAB_WITHOUT_STORE.with(entry.name()),
                     Suggestion.of("muster drills --site %s", entry.name()));
         }
         NodeAccess nodeAccess = requireNodeAccess();
@@ -185,8 +181,7 @@ public final class HostCluster implements RegisteredSite {
     private void requirePostgres() {
         if (hosts.postgres().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of("no-postgres", "%s has no PostgreSQL", entry.name()),
-                    Suggestion.of("muster site show %s", entry.name()));
+                    SiteError.NO_POSTGRES.with(entry.name()), Suggestion.of("muster site show %s", entry.name()));
         }
     }
 
@@ -253,23 +248,14 @@ public final class HostCluster implements RegisteredSite {
             String mistaken = survey.findMismatch(hosts.etcdUnit() + ".service", server.port());
             if (mistaken != null) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "wrong-process",
-                                "%s: %s. A drill would hit the wrong process",
-                                server.node(),
-                                mistaken),
+                        SiteError.WRONG_PROCESS.with(server.node(), mistaken),
                         Suggestion.of(
                                 "muster site remove %s && muster site add %s … --etcd-unit UNIT",
                                 entry.name(), entry.name()));
             }
             if (!survey.runs()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "wrong-process",
-                                "%s: %s.service is %s. A drill would hit the wrong process",
-                                server.node(),
-                                hosts.etcdUnit(),
-                                survey.state()),
+                        SiteError.UNIT_NOT_ACTIVE.with(server.node(), hosts.etcdUnit(), survey.state()),
                         Suggestion.of(
                                 "ssh %s systemctl status %s (if the unit has another name: muster site add --etcd-unit)",
                                 server.node(), hosts.etcdUnit()));
@@ -288,10 +274,7 @@ public final class HostCluster implements RegisteredSite {
                 .toList();
         if (timers.size() != 1) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "different-timers",
-                            "the etcd members of %s have different timers, so Muster cannot predict the outage",
-                            entry.name()),
+                    SiteError.DIFFERENT_TIMERS.with(entry.name()),
                     "give every member the same --heartbeat-interval and --election-timeout");
         }
         return timers.getFirst();
@@ -310,7 +293,7 @@ public final class HostCluster implements RegisteredSite {
         SshAccess nodeAccess = nodeAccess(context, entry);
         if (nodeAccess == null) {
             throw new UserException(
-                    ErrorMessage.of("no-node-access", "SSH access to the hosts of %s is not configured", entry.name()),
+                    SiteError.NO_SSH_TO_HOSTS.with(entry.name()),
                     Suggestion.of(
                             "muster site remove %s && muster site add %s … --ssh CONFIG", entry.name(), entry.name()));
         }

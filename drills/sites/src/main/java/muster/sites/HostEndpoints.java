@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import muster.engine.history.ClusterException;
+import muster.engine.error.CodedException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.hosts.HostLocalAddress;
 import muster.sites.registry.PlainHosts;
@@ -97,7 +96,7 @@ public final class HostEndpoints {
                     null);
             tunnels.put(server.node(), tunnel);
             return tunnel;
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             // Use the direct address. The check of the host's systemd unit reports the failed login.
             return direct;
         } catch (URISyntaxException e) {
@@ -108,7 +107,7 @@ public final class HostEndpoints {
     private static Optional<String> inner(NodeAccess access, PlainHosts.Server server) throws InterruptedException {
         try {
             return HostLocalAddress.of(access.shell(server.node()), server.address(), server.port());
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             // The check of the host's systemd unit reports the failed login.
             return Optional.empty();
         }

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.MachineIdentity;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 
@@ -26,14 +26,8 @@ record HostMachineCheck(SiteEntry site) implements MachineCheck {
         if (recorded.stream().noneMatch(reached::sameMachine)) {
             throw new UserException(
                     recorded.contains(MachineIdentity.UNKNOWN)
-                            ? ErrorMessage.of(
-                                    "another-machine",
-                                    "cannot tell whether ssh %s still reaches the host of %s: no machine id was recorded. Nothing was changed.",
-                                    node,
-                                    site.name())
-                            : ErrorMessage.of(
-                                    "another-machine",
-                                    "ssh %s reaches another machine than when %s was added: machine id %s, recorded %s. Nothing was changed.",
+                            ? SiteError.MACHINE_ID_NOT_RECORDED.with(node, site.name())
+                            : SiteError.ANOTHER_MACHINE.with(
                                     node,
                                     site.name(),
                                     reached.machineId(),

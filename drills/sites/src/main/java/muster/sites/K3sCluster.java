@@ -1,10 +1,10 @@
 package muster.sites;
 
 import java.nio.file.Path;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
+import muster.sites.error.SiteError;
 import muster.sites.registry.SiteEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +29,7 @@ public record K3sCluster(
         String file = entry.kubeconfig();
         if (file == null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "drill-needs-k3s",
-                            "%s consists of plain hosts; this command needs a K3s cluster",
-                            entry.name()),
+                    SiteError.COMMAND_NEEDS_K3S.with(entry.name()),
                     Suggestion.of("muster status --site %s", entry.name()));
         }
         return new K3sCluster(

@@ -7,14 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
+import muster.engine.error.UserException;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.engine.run.StatusProbe;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.NodeAccess;
@@ -36,6 +35,7 @@ import muster.kubernetes.site.PodSite;
 import muster.postgres.PostgresStore;
 import muster.postgres.RetentionSettings;
 import muster.postgres.connection.PostgresAccess;
+import muster.sites.error.SiteError;
 
 /**
  * Opens a PostgreSQL cluster that a manager such as Patroni or CloudNativePG controls. It accepts only drills that use the manager's own
@@ -127,11 +127,8 @@ final class ManagedPostgres {
             case CLOUD_NATIVE_PG -> new CloudNativePgSwitchoverFault(api, group.namespace(), group.name());
             case OTHER, MUSTER, STATEFUL_SET ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "no-switchover",
-                                "%s is managed by %s, for which Muster has no switchover",
-                                group.title(),
-                                group.manager().title()),
+                        SiteError.NO_SWITCHOVER.with(
+                                group.title(), group.manager().title()),
                         ManagerRefusal.managerCommand(group));
         };
     }
@@ -152,12 +149,8 @@ final class ManagedPostgres {
             return;
         }
         throw new UserException(
-                ErrorMessage.of(
-                        "managed-by-operator",
-                        "%s is managed by %s; %s would conflict with it. Nothing was changed.",
-                        group.title(),
-                        group.manager().title(),
-                        drill.name()),
+                SiteError.MANAGED_BY_OPERATOR.with(
+                        group.title(), group.manager().title(), drill.name()),
                 known.map(fault -> Suggestion.of("%s", run(fault, group)))
                         .orElseGet(() -> ManagerRefusal.managerCommand(group)));
     }
@@ -166,20 +159,13 @@ final class ManagedPostgres {
         PostgresGroup group = kept.group();
         if (!group.findings().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "cluster-unhealthy",
-                            "%s. Drills need a healthy cluster",
-                            String.join("; ", group.findings())),
+                    SiteError.CLUSTER_UNHEALTHY.with(String.join("; ", group.findings())),
                     Suggestion.of("muster status --site %s", name()));
         }
         if (kept.pods().size() < 2 || kept.pods().size() != group.pods().size()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "pods-missing",
-                            "%s has %d of %d pods running; drills need a running primary and all standbys",
-                            group.title(),
-                            kept.pods().size(),
-                            group.pods().size()),
+                    SiteError.PODS_MISSING.with(
+                            group.title(), kept.pods().size(), group.pods().size()),
                     Suggestion.of("kubectl get pods -n %s -o wide", group.namespace()));
         }
     }
@@ -192,12 +178,7 @@ final class ManagedPostgres {
         LoginSecret login = group.login();
         Suggestion given =
                 login == null ? Suggestion.of("PGUSER=NAME PGPASSWORD=PASSWORD") : login.environment(group.namespace());
-        throw new UserException(
-                ErrorMessage.of(
-                        "no-credentials",
-                        "no PostgreSQL credentials for %s. The role needs REPLICATION and the right to create a schema",
-                        group.title()),
-                Suggestion.of("%s %s", given, command));
+        throw new UserException(SiteError.NO_CREDENTIALS.with(group.title()), Suggestion.of("%s %s", given, command));
     }
 
     private ShellCommand run(String drill, PostgresGroup group) {

@@ -12,7 +12,7 @@ public interface RegisteredSite {
     /**
      * Returns the site with this name.
      *
-     * @throws muster.engine.history.UserException if it does not exist, or if its files cannot be read
+     * @throws muster.engine.error.UserException if it does not exist, or if its files cannot be read
      */
     static RegisteredSite of(SiteContext context, String name) {
         return of(context, name, PodSet.USUAL);
@@ -24,7 +24,7 @@ public interface RegisteredSite {
      * @param context the state folder, terminal, environment and arguments
      * @param name the site's name
      * @param set the PostgreSQL cluster to use, if it runs in pods
-     * @throws muster.engine.history.UserException if the site does not exist, or if its files cannot be read
+     * @throws muster.engine.error.UserException if the site does not exist, or if its files cannot be read
      */
     static RegisteredSite of(SiteContext context, String name, PodSet set) {
         SiteEntry entry = context.registry().find(name);
@@ -38,8 +38,8 @@ public interface RegisteredSite {
      *
      * @param drill the drill
      * @param policy the faults that are allowed
-     * @throws muster.engine.history.UserException if the site cannot run the drill or cannot be reached
-     * @throws muster.engine.history.ClusterException if no server answers
+     * @throws muster.engine.error.UserException if the site cannot run the drill or cannot be reached
+     * @throws muster.engine.error.ClusterException if no server answers
      */
     OpenCluster open(Drill drill, FaultPolicy policy) throws InterruptedException;
 
@@ -47,8 +47,8 @@ public interface RegisteredSite {
      * Opens the site and one of its stores for commands that only read.
      *
      * @param store the store's ID
-     * @throws muster.engine.history.UserException if the site does not have this store or cannot be reached
-     * @throws muster.engine.history.ClusterException if no server answers
+     * @throws muster.engine.error.UserException if the site does not have this store or cannot be reached
+     * @throws muster.engine.error.ClusterException if no server answers
      */
     OpenCluster open(String store) throws InterruptedException;
 

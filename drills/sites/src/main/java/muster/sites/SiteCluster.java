@@ -11,14 +11,13 @@ import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 import muster.engine.run.RunContext;
 import muster.engine.run.StatusProbe;
 import muster.etcd.EtcdKeys;
@@ -48,6 +47,7 @@ import muster.kubernetes.status.NodeSurvey;
 import muster.kubernetes.status.SiteInspector;
 import muster.kubernetes.status.SiteSnapshot;
 import muster.lab.LabSite;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a K3s cluster for a drill, or only its nodes for a recovery. */
@@ -283,7 +283,7 @@ public final class SiteCluster implements RegisteredSite {
         NodeAccess access = NodeAccessFactory.of(context, cluster);
         if (access == null) {
             throw new UserException(
-                    ErrorMessage.of("no-node-access", "access to the nodes of %s is not configured", cluster.name()),
+                    SiteError.NO_NODE_ACCESS.with(cluster.name()),
                     Suggestion.of(
                             "muster site remove %s && muster site add %s --kubeconfig FILE --context NAME --ssh CONFIG (or --agent)",
                             cluster.name(), cluster.name()));
@@ -309,19 +309,10 @@ public final class SiteCluster implements RegisteredSite {
         switch (datastore.kind()) {
             case EMBEDDED_ETCD -> {}
             case UNKNOWN ->
-                throw new ClusterException(ErrorMessage.of(
-                        "datastore-unknown",
-                        "%s: cannot read from any server: %s",
-                        cluster.name(),
-                        snapshot.apiDescription()));
+                throw new ClusterException(SiteError.DATASTORE_UNKNOWN.with(cluster.name(), snapshot.apiDescription()));
             case SQLITE, EXTERNAL_POSTGRES, EXTERNAL_MYSQL, EXTERNAL_ETCD, EXTERNAL, NOT_ETCD ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "no-embedded-etcd",
-                                "%s has no embedded etcd; its datastore is %s",
-                                cluster.name(),
-                                datastore.description()),
-                        statusCommand());
+                        SiteError.NO_EMBEDDED_ETCD.with(cluster.name(), datastore.description()), statusCommand());
         }
     }
 
@@ -329,11 +320,8 @@ public final class SiteCluster implements RegisteredSite {
         EtcdCertificates certificates = snapshot.certificates();
         if (certificates == null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "certificate-unreadable",
-                            "cannot read the etcd client certificate on any server of %s: %s",
-                            cluster.name(),
-                            String.join("; ", snapshot.closed().values())),
+                    SiteError.CERTIFICATE_UNREADABLE.with(
+                            cluster.name(), String.join("; ", snapshot.closed().values())),
                     statusCommand());
         }
         return new EtcdKeys(
@@ -368,7 +356,7 @@ public final class SiteCluster implements RegisteredSite {
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         if (!closed.isEmpty()) {
-            throw new UserException(ErrorMessage.of("drills-not-allowed", "%s", closed), statusCommand());
+            throw new UserException(SiteError.DRILLS_NOT_ALLOWED.with(closed), statusCommand());
         }
     }
 
@@ -381,10 +369,7 @@ public final class SiteCluster implements RegisteredSite {
                 .toList();
         if (timers.size() != 1) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "different-timers",
-                            "the etcd members of %s have different timers, so Muster cannot predict the outage",
-                            cluster.name()),
+                    SiteError.DIFFERENT_TIMERS.with(cluster.name()),
                     "give every server the same --etcd-arg=heartbeat-interval and election-timeout");
         }
         return timers.getFirst();

@@ -10,10 +10,9 @@ import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 import muster.engine.run.RunContext;
 import muster.etcd.EtcdAccess;
 import muster.etcd.EtcdStore;
@@ -23,6 +22,7 @@ import muster.lab.LabSite;
 import muster.lab.k3s.K3sLab;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
+import muster.sites.error.SiteError;
 import muster.sites.registry.SiteRegistry;
 
 /**
@@ -80,10 +80,7 @@ public record SiteContext(StateFolder state, Map<String, String> environment, Ma
     public OpenCluster cluster(String store) {
         Site site = labSite(store);
         if (!insideLab()) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "outside-lab", "this process runs outside the lab's network and cannot reach its members"),
-                    "start Muster with ./muster");
+            throw new UserException(SiteError.MEMBERS_OUTSIDE_LAB.with(), "start Muster with ./muster");
         }
         return new OpenCluster(
                 site,

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
+import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
-import muster.engine.history.UserException;
 import muster.lab.LabSite;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 
@@ -22,7 +22,7 @@ public final class SiteDrills {
     /**
      * Returns the filter for the lab or a registered site.
      *
-     * @throws muster.engine.history.UserException if the site does not exist
+     * @throws muster.engine.error.UserException if the site does not exist
      */
     public static Predicate<Drill> of(SiteContext context, String site) {
         if (site.equals("lab")) {
@@ -52,11 +52,10 @@ public final class SiteDrills {
                 .findFirst();
         if (why.isPresent() && !runsOnK3s(drill)) {
             throw new UserException(
-                    ErrorMessage.of("fault-not-possible", "%s: %s", drill.name(), why.get()),
-                    "muster drills --site lab");
+                    SiteError.FAULT_NOT_POSSIBLE.with(drill.name(), why.get()), "muster drills --site lab");
         }
         throw new UserException(
-                ErrorMessage.of("drill-needs-k3s", "%s needs a K3s cluster", drill.name()),
+                SiteError.DRILL_NEEDS_K3S.with(drill.name()),
                 Suggestion.of("muster %s %s --site NAME", command, drill.name()));
     }
 
@@ -73,12 +72,7 @@ public final class SiteDrills {
         for (String fault : faults) {
             if (!supported.contains(fault)) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-fault",
-                                "--faults: %s has no fault \"%s\". Faults: %s",
-                                site.name(),
-                                fault,
-                                String.join(", ", supported)),
+                        SiteError.UNKNOWN_FAULT.with(site.name(), fault, String.join(", ", supported)),
                         Suggestion.of("muster drills --site %s", site.name()));
             }
         }

@@ -3,15 +3,15 @@ package muster.sites;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.site.PodExec;
 import muster.kubernetes.ssh.SshAccess;
 import muster.kubernetes.status.KnownNode;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 
@@ -43,7 +43,7 @@ public final class SiteShell {
         K3sCluster cluster = K3sCluster.of(entry);
         if (!(NodeAccessFactory.of(context, cluster) instanceof SshAccess access)) {
             throw new UserException(
-                    ErrorMessage.of("no-node-access", "SSH access to the nodes of %s is not configured", site),
+                    SiteError.NO_SSH_TO_NODES.with(site),
                     Suggestion.of(
                             "muster site remove %s && muster site add %s --kubeconfig FILE --context NAME --ssh CONFIG",
                             site, site));
@@ -83,12 +83,7 @@ public final class SiteShell {
 
     private static UserException unknown(SiteEntry site, String server, List<String> servers) {
         return UserException.usage(
-                ErrorMessage.of(
-                        "unknown-server",
-                        "%s has no server %s. Servers: %s",
-                        site.name(),
-                        server,
-                        String.join(", ", servers)),
+                SiteError.UNKNOWN_SERVER.with(site.name(), server, String.join(", ", servers)),
                 Suggestion.of("muster status --site %s", site.name()));
     }
 }

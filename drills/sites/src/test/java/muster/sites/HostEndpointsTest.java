@@ -8,8 +8,8 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
 import muster.sites.registry.PlainHosts;
@@ -31,7 +31,7 @@ final class HostEndpointsTest {
             return (script, deadline) -> switch (node) {
                 case "inside" -> new Shell.Result(0, "127.0.0.1\n", "");
                 case "down" -> new Shell.Result(0, "", "");
-                default -> throw new ClusterException(ErrorMessage.of("test", "%s is gone", node));
+                default -> throw new ClusterException(FakeError.FAILED.with("%s is gone".formatted(node)));
             };
         }
 

@@ -11,7 +11,7 @@ public interface ManagerRequest {
      * Sends the request, unless the state of the cluster has changed since planning.
      *
      * @return a description of what was requested
-     * @throws muster.engine.history.ClusterException if the manager refuses or does not answer, with the reason
+     * @throws muster.engine.error.ClusterException if the manager refuses or does not answer, with the reason
      * @throws InterruptedException if this thread is interrupted
      */
     String send() throws InterruptedException;

@@ -19,8 +19,8 @@ public interface Procedure {
      * @param session runs commands on the nodes
      * @param listener receives the progress
      * @return a description of what was done
-     * @throws muster.engine.history.ClusterException if a step was refused or failed
-     * @throws muster.engine.history.UserException if the procedure cannot start now; nothing was changed
+     * @throws muster.engine.error.ClusterException if a step was refused or failed
+     * @throws muster.engine.error.UserException if the procedure cannot start now; nothing was changed
      * @throws InterruptedException if this thread was interrupted before the point of no return; nothing remains changed
      */
     String perform(Guards session, ProgressListener listener) throws InterruptedException;
@@ -38,7 +38,7 @@ public interface Procedure {
          * Runs a command on a node.
          *
          * @param limit the command's timeout
-         * @throws muster.engine.history.ClusterException if the node cannot be reached, or the timeout expires
+         * @throws muster.engine.error.ClusterException if the node cannot be reached, or the timeout expires
          */
         Shell.Result run(String node, ShellCommand command, Duration limit) throws InterruptedException;
     }

@@ -1,8 +1,8 @@
 package muster.engine.cluster;
 
 import java.time.Duration;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ForeignText;
 
 /** Runs POSIX shell commands on one node, as root. Thread-safe. */
 public interface Shell {
@@ -40,7 +40,7 @@ public interface Shell {
      * Runs a command and waits for its end. Background processes that the command started outlive this call and this process.
      *
      * @param deadline the timeout, after which the command is killed
-     * @throws muster.engine.history.ClusterException if the node cannot be reached, or the timeout expires
+     * @throws muster.engine.error.ClusterException if the node cannot be reached, or the timeout expires
      * @throws InterruptedException if this thread is interrupted; the command is killed
      */
     Result run(ShellCommand command, Duration deadline) throws InterruptedException;

@@ -53,7 +53,7 @@ public interface Site extends AutoCloseable {
      * Identifies the machine of a node; stays the same over a reboot. Empty if {@link #instanceId} is enough.
      *
      * @param node as {@link Member#node()}
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     default Optional<String> machineId(String node) throws InterruptedException {
@@ -64,7 +64,7 @@ public interface Site extends AutoCloseable {
      * Installs on a node the scripts that its guard and the faults need. Idempotent. A drill calls this before it takes any lock; read-only
      * commands never call it.
      *
-     * @throws muster.engine.history.ClusterException if the node cannot be reached, or the installation fails
+     * @throws muster.engine.error.ClusterException if the node cannot be reached, or the installation fails
      * @throws InterruptedException if this thread is interrupted
      */
     default void prepare(String node) throws InterruptedException {}
@@ -72,7 +72,7 @@ public interface Site extends AutoCloseable {
     /**
      * Returns the scripts that implement a fault on this site.
      *
-     * @throws muster.engine.history.UserException if this site does not support the fault, with the reason
+     * @throws muster.engine.error.UserException if this site does not support the fault, with the reason
      */
     FaultScripts scripts(ResolvedFault fault);
 
@@ -80,7 +80,7 @@ public interface Site extends AutoCloseable {
      * Returns the request that a fault sends to the API of the servers' manager, in addition to its scripts; empty if the scripts are
      * enough.
      *
-     * @throws muster.engine.history.UserException if this site does not support the fault, with the reason
+     * @throws muster.engine.error.UserException if this site does not support the fault, with the reason
      */
     default Optional<ManagerRequest> order(ResolvedFault fault) {
         return Optional.empty();
@@ -95,14 +95,14 @@ public interface Site extends AutoCloseable {
      * Returns the script that implements an action on this site.
      *
      * @return a command for the member's node. It is idempotent, exits with 0 on success and prints what it did
-     * @throws muster.engine.history.UserException if this site does not support the action, with the reason
+     * @throws muster.engine.error.UserException if this site does not support the action, with the reason
      */
     ShellCommand script(ResolvedAction action);
 
     /**
      * Returns the procedure that implements an action on more than one node; empty if {@link #script(ResolvedAction)} is enough.
      *
-     * @throws muster.engine.history.UserException if this site does not support the action, with the reason
+     * @throws muster.engine.error.UserException if this site does not support the action, with the reason
      */
     default Optional<Procedure> procedure(ResolvedAction action) {
         return Optional.empty();

@@ -77,7 +77,7 @@ public interface Store extends AutoCloseable {
     /**
      * Creates the table or other container for the run's keys.
      *
-     * @throws muster.engine.history.ClusterException if the store refuses
+     * @throws muster.engine.error.ClusterException if the store refuses
      * @throws InterruptedException if this thread is interrupted
      */
     void prepare(String run, Duration deadline) throws InterruptedException;
@@ -85,7 +85,7 @@ public interface Store extends AutoCloseable {
     /**
      * Reads back every write of the run that the store still has, with linearizable reads.
      *
-     * @throws muster.engine.history.ClusterException if no member serves the read
+     * @throws muster.engine.error.ClusterException if no member serves the read
      * @throws InterruptedException if this thread is interrupted
      */
     List<RecoveredWrite> readBack(String run, Duration deadline) throws InterruptedException;
@@ -98,7 +98,7 @@ public interface Store extends AutoCloseable {
      * @param retainedData a server that runs on a copy of the discarded data
      * @param folder the folder to create for the export; it is not created if there is nothing to export
      * @return empty for a store whose servers never lose acknowledged writes to another server's data
-     * @throws muster.engine.history.ClusterException if the rows cannot be determined or written. The caller must then not report any write
+     * @throws muster.engine.error.ClusterException if the rows cannot be determined or written. The caller must then not report any write
      *     as lost
      * @throws InterruptedException if this thread is interrupted
      */
@@ -109,7 +109,7 @@ public interface Store extends AutoCloseable {
     /**
      * Deletes everything that the run wrote, then counts what is left.
      *
-     * @throws muster.engine.history.ClusterException if no member executes the deletion
+     * @throws muster.engine.error.ClusterException if no member executes the deletion
      * @throws InterruptedException if this thread is interrupted
      */
     Removal remove(String run, Duration deadline) throws InterruptedException;

@@ -1,4 +1,4 @@
-/** Shell commands as values: those that Muster runs on nodes, and those that it suggests to users. */
+/** Text that reaches a shell or a terminal: the commands that Muster runs on nodes, those that it suggests to users, and foreign text. */
 @NullMarked
 package muster.engine.command;
 

@@ -1,7 +1,7 @@
 package muster.engine.exam;
 
 import java.time.Instant;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Passwords;
 
 /**

@@ -9,7 +9,7 @@ import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import org.jspecify.annotations.Nullable;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /**
  * The faults that each kind of server supports, and why it lacks the others. It contacts no server, so the list of drills, {@code site allow},
@@ -65,8 +65,7 @@ public enum FaultSupport {
                 ? "%s has no recovery timers for faults that a person causes".formatted(server)
                 : reason(fault.id());
         return new UserException(
-                ErrorMessage.of("fault-not-possible", "%s: %s", fault.member().name(), why),
-                "choose another drill: muster drills");
+                EngineError.FAULT_NOT_POSSIBLE.with(fault.member().name(), why), "choose another drill: muster drills");
     }
 
     private String reason(String fault) {

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.ManagerRequest;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.history.Member;
@@ -219,6 +219,6 @@ public final class Injection implements AutoCloseable {
         }
         String what = "%s of %s failed".formatted(fault.fault(), intent.member());
         String why = guard.why(result);
-        throw new ClusterException(ErrorMessage.of("recovery-failed", "%s: %s", what, why.isBlank() ? otherwise : why));
+        throw new ClusterException(EngineError.RECOVERY_FAILED.with(what, why.isBlank() ? otherwise : why));
     }
 }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;
 import muster.engine.history.FormatVersion;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ public final class Ledger implements AutoCloseable {
             return new Ledger(ChecksummedLog.open(path));
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("ledger-not-written", "the ledger %s cannot be written: %s", path, e.getMessage()),
+                    EngineError.LEDGER_NOT_WRITTEN.with(path, e.getMessage()),
                     "make the folder writable, or set MUSTER_STATE_HOME to another one",
                     e);
         }
@@ -138,10 +138,7 @@ public final class Ledger implements AutoCloseable {
                     .map(json -> Codec.read(Line.class, json))
                     .toList();
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("ledger-unreadable", "the ledger %s cannot be read: %s", path, e.getMessage()),
-                    "make it readable",
-                    e);
+            throw new UserException(EngineError.LEDGER_UNREADABLE.with(path, e.getMessage()), "make it readable", e);
         }
     }
 

@@ -3,9 +3,8 @@ package muster.engine.fault;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Site;
-import muster.engine.history.ClusterException;
+import muster.engine.error.CodedException;
 import muster.engine.history.Event;
-import muster.engine.history.UserException;
 
 /** Recovers the faults that an earlier run left open, from the ledger alone. Idempotent, and works while the cluster is down. */
 public final class LedgerRecovery {
@@ -44,7 +43,7 @@ public final class LedgerRecovery {
             }
             // Another version of Muster may have injected the fault, so the scripts are installed again.
             site.prepare(intent.node());
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             return new Outcome(false, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
 
 /**
  * The file in a state directory that records the site lock held by a process of that directory. It is written before the first node is
@@ -116,7 +116,7 @@ public final class LockRecord {
 
     private UserException unusable(Exception cause) {
         return new UserException(
-                ErrorMessage.of("lock-unreadable", "cannot read the lock file %s: %s", file, cause.getMessage()),
+                EngineError.LOCK_UNREADABLE.with(file, cause.getMessage()),
                 "make the folder writable and delete that file; a remaining lock expires with its lease",
                 cause);
     }

@@ -10,7 +10,7 @@ import muster.engine.command.ShellCommand;
  * The guard of one node. It consists of a lock with a lease, recovery timers that revert faults at a deadline, and a mutex that serializes
  * injections, actions and recoveries. All of it is a script on the node; this class has no state between calls.
  *
- * <p>Every call throws {@link muster.engine.history.ClusterException} if the node cannot be reached or does not answer in time. The request
+ * <p>Every call throws {@link muster.engine.error.ClusterException} if the node cannot be reached or does not answer in time. The request
  * may then have been executed or not.
  */
 public final class NodeGuard {

@@ -13,11 +13,11 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Impairment;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 
 /**
  * Builds the scripts of network faults. Each fault has one nftables table, which is created and deleted atomically, by a name that
@@ -118,18 +118,11 @@ public final class PacketFilters {
             Shell.Result result = shell.get().run(trial, LIMIT);
             if (!result.ok()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "packet-filter-failed",
-                                "%s cannot %s: %s",
-                                location.name(),
-                                ability,
-                                result.describe()),
-                        remedy);
+                        EngineError.PACKET_FILTER_FAILED.with(location.name(), ability, result.describe()), remedy);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UserException(
-                    ErrorMessage.of("cancelled", "cancelled before a packet filter was tried"), "start again", e);
+            throw new UserException(EngineError.CANCELLED.with(), "start again", e);
         }
     }
 

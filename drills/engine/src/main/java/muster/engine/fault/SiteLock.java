@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.Quorum;
-import muster.engine.history.UserException;
 
 /**
  * The lock that a drill holds on a site. It is stored on the site's nodes, never in the system under test.
@@ -170,28 +170,21 @@ public final class SiteLock implements AutoCloseable {
         }
         if (nodes.size() < majority()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "too-few-nodes-locked",
-                            "only %d of %d nodes of %s can be locked, and %d are needed: %s",
-                            nodes.size(),
-                            site.nodes().size(),
-                            site.name(),
-                            majority(),
-                            String.join("; ", timedOut)),
+                    EngineError.TOO_FEW_NODES_LOCKED.with(
+                            nodes.size(), site.nodes().size(), site.name(), majority(), String.join("; ", timedOut)),
                     "muster status");
         }
     }
 
     private static UserException refusal(String node, Shell.Result result) {
-        String text = "%s: %s".formatted(node, result.describe());
         return switch (result.exit()) {
-            case NodeGuard.HALTED -> new UserException(ErrorMessage.of("site-locked", "%s", text), "muster resume");
+            case NodeGuard.HALTED ->
+                new UserException(EngineError.SITE_LOCKED.with(node, result.describe()), "muster resume");
             case NodeGuard.REFUSED ->
                 new UserException(
-                        ErrorMessage.of("site-locked", "%s", text),
+                        EngineError.SITE_LOCKED.with(node, result.describe()),
                         "wait until it ends, or stop it: muster halt \"why\"");
-            default ->
-                throw new ClusterException(ErrorMessage.of("site-not-locked", "the lock cannot be taken: %s", text));
+            default -> throw new ClusterException(EngineError.SITE_NOT_LOCKED.with(node, result.describe()));
         };
     }
 

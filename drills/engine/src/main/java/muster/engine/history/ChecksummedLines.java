@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /**
  * Reads a file of checksummed lines one by one, so the memory that it needs depends on the longest line and not on the file. A last line
@@ -69,12 +70,7 @@ public final class ChecksummedLines implements AutoCloseable {
             to = LineChecksum.check(bytes, from, at);
         } catch (IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "line-changed",
-                            "%s:%d: the line was changed after it was written (%s)",
-                            file,
-                            number,
-                            e.getMessage()),
+                    EngineError.LINE_CHANGED.with(file, number, e.getMessage()),
                     "restore the run's folder from a copy; its figures cannot be trusted",
                     e);
         }

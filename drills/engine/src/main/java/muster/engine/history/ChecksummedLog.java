@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.error.UserException;
 
 /**
  * An append-only file of checksummed lines. The journal and the ledger use {@link #append}, because each of their lines must be on disk

@@ -6,7 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /** Reads a history line by line into columns. */
 final class HistoryReader {
@@ -49,7 +50,7 @@ final class HistoryReader {
                     reader.take();
                 } catch (IllegalArgumentException | ArithmeticException | NullPointerException e) {
                     throw new UserException(
-                            ErrorMessage.of("line-unreadable", "%s:%d: %s", file, lines.number(), e.getMessage()),
+                            EngineError.LINE_UNREADABLE.with(file, lines.number(), e.getMessage()),
                             "this history was written by another version of Muster; read it with that one",
                             e);
                 }

@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

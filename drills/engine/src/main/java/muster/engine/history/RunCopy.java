@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import muster.engine.error.UserException;
 
 /** Copies a run's evidence with changed texts: the copy has the same events, calls and times, but other names. */
 public final class RunCopy {

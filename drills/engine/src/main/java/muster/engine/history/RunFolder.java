@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /**
  * The folder with the files of one run.
@@ -112,26 +113,19 @@ public record RunFolder(Path path) {
      */
     public Evidence evidence() throws IOException {
         if (!Files.exists(journal())) {
-            throw new UserException(
-                    ErrorMessage.of("run-without-journal", "%s has no journal", path), "muster runs list");
+            throw new UserException(EngineError.RUN_WITHOUT_JOURNAL.with(path), "muster runs list");
         }
         List<String> doubts = new ArrayList<>();
         List<JournalEntry> entries = lines(journal(), JournalEntry.class, doubts, UnaryOperator.identity());
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).sequence() != i) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "line-missing", "%s:%d: line %d of the journal is missing", journal(), i + 1, i),
+                        EngineError.LINE_MISSING.with(journal(), i + 1, i),
                         "restore the run's folder from a copy; its figures cannot be trusted");
             }
         }
         if (entries.isEmpty() || !(entries.getFirst().event() instanceof Event.RunStarted began)) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "run-without-start",
-                            "%s is incomplete: it does not begin with the start of a run",
-                            journal()),
-                    "muster runs list");
+            throw new UserException(EngineError.RUN_WITHOUT_START.with(journal()), "muster runs list");
         }
         if (!(entries.getLast().event() instanceof Event.RunEnded)) {
             doubts.add("the journal is incomplete: the run did not finish");
@@ -169,7 +163,7 @@ public record RunFolder(Path path) {
             return Codec.read(type, line.json());
         } catch (IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of("line-unreadable", "%s:%d: %s", file, line.number(), e.getMessage()),
+                    EngineError.LINE_UNREADABLE.with(file, line.number(), e.getMessage()),
                     "this run was written by another version of Muster; read it with that one",
                     e);
         }

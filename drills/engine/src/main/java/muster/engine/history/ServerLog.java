@@ -2,6 +2,7 @@ package muster.engine.history;
 
 import java.time.Instant;
 import java.util.List;
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

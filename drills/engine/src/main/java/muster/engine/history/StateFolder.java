@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /**
  * The directory where Muster stores its state between commands.
@@ -31,7 +32,7 @@ public record StateFolder(Path path) {
         }
         String home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
-            throw new UserException(ErrorMessage.of("no-home", "HOME is not set"), "set HOME or MUSTER_STATE_HOME");
+            throw new UserException(EngineError.NO_HOME.with(), "set HOME or MUSTER_STATE_HOME");
         }
         return new StateFolder(Path.of(home, ".local", "state", "muster").toAbsolutePath());
     }
@@ -160,7 +161,7 @@ public record StateFolder(Path path) {
             return new RunFolder(folder);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("directory-not-created", "cannot create the directory %s: %s", folder, e),
+                    EngineError.DIRECTORY_NOT_CREATED.with(folder, e),
                     Suggestion.of("make %s writable, or set MUSTER_STATE_HOME to another folder", path),
                     e);
         }
@@ -217,8 +218,8 @@ public record StateFolder(Path path) {
         }
         throw UserException.usage(
                 all.isEmpty()
-                        ? ErrorMessage.of("unknown-run", "there is no run yet")
-                        : ErrorMessage.of("unknown-run", "no run is called %s", name.toLowerCase(Locale.ROOT)),
+                        ? EngineError.NO_RUN_YET.with()
+                        : EngineError.UNKNOWN_RUN.with(name.toLowerCase(Locale.ROOT)),
                 all.isEmpty() ? Suggestion.of("muster run etcd-leader-kill") : Suggestion.of("muster runs list"));
     }
 }

@@ -13,8 +13,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +54,7 @@ final class StatePermissions {
         // The owner of a symbolic link decides where it points, so both owners must match.
         if (owner(directory, NOFOLLOW_LINKS) != user || owner(directory) != user) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "state-of-another-user", "the state directory %s belongs to another user", directory),
+                    EngineError.STATE_OF_ANOTHER_USER.with(directory),
                     "run Muster as that user, or set MUSTER_STATE_HOME to a directory of your own");
         }
         Path real = directory.toRealPath();
@@ -86,11 +86,7 @@ final class StatePermissions {
 
     private UserException shared(String sign) {
         return new UserException(
-                ErrorMessage.of(
-                        "state-readable-by-others",
-                        "other users can read the state directory %s, and seem to need it: %s",
-                        directory,
-                        sign),
+                EngineError.STATE_READABLE_BY_OTHERS.with(directory, sign),
                 Suggestion.of(
                         "set MUSTER_STATE_HOME to a directory that only Muster uses, or: chmod 700 %s", directory));
     }

@@ -3,6 +3,7 @@ package muster.engine.history;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

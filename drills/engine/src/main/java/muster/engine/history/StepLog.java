@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 
 /**
  * The log of one procedure: a checksummed line per step, in a folder of its own. After a crash it shows which steps a killed Muster did not
@@ -98,11 +99,7 @@ public final class StepLog<L> implements AutoCloseable {
             return steps;
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "file-not-written",
-                            "%s cannot be written: %s; nothing was changed",
-                            folder,
-                            e.getMessage()),
+                    EngineError.STEP_LOG_NOT_CREATED.with(folder, e.getMessage()),
                     "free disk space there, or set MUSTER_STATE_HOME to another folder",
                     e);
         }
@@ -128,8 +125,7 @@ public final class StepLog<L> implements AutoCloseable {
             write(line);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "file-not-written", "%s cannot be written: %s", folder.resolve(FILE), e.getMessage()),
+                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e.getMessage()),
                     "free disk space there",
                     e);
         }

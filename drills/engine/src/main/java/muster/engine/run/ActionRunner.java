@@ -7,14 +7,14 @@ import java.util.Optional;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.drill.Action;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.history.LeadershipView;
@@ -75,7 +75,7 @@ final class ActionRunner {
         Shell.Result result = runOnNode(guard, place, command, step.within());
         if (!result.ok()) {
             note(new Event.ActionFailed(place, guard.why(result)));
-            throw new ClusterException(ErrorMessage.of("action-failed", "%s failed: %s", text, guard.why(result)));
+            throw new ClusterException(EngineError.ACTION_FAILED.with(text, guard.why(result)));
         }
         note(new Event.ActionCompleted(place, new Interval(began, now()), result.describe()));
         note(new Event.StepEnded(place, result.describe()));

@@ -31,7 +31,7 @@ final class ClusterStatePoller implements AutoCloseable {
     }
 
     void start() {
-        thread = Thread.ofVirtual().name("neighbourhood").start(this::watch);
+        thread = Thread.ofVirtual().name("cluster-state").start(this::watch);
     }
 
     /** Cancels the request in flight and ignores its result, because this cancellation would cause the error. */

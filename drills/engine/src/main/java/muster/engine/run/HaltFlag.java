@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 
 /**
  * A flag that forbids fault injection from one state directory. The nodes of a site have their own flag, which also stops drills from other
@@ -61,13 +61,13 @@ public record HaltFlag(StateFolder state) {
      */
     public void refuseIfSet() {
         why().ifPresent(why -> {
-            throw new UserException(ErrorMessage.of("drills-halted", "drills are halted: %s", why), "muster resume");
+            throw new UserException(EngineError.DRILLS_HALTED.with(why), "muster resume");
         });
     }
 
     private UserException unwritable(IOException cause) {
         return new UserException(
-                ErrorMessage.of("file-not-written", "%s cannot be changed: %s", state.halted(), cause.getMessage()),
+                EngineError.HALT_FLAG_NOT_CHANGED.with(state.halted(), cause.getMessage()),
                 "make the folder writable, or set MUSTER_STATE_HOME to another one",
                 cause);
     }

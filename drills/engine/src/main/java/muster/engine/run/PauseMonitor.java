@@ -25,7 +25,7 @@ final class PauseMonitor implements AutoCloseable {
 
     PauseMonitor(RunClock clock) {
         this.clock = clock;
-        this.thread = Thread.ofPlatform().daemon().name("hiccups").start(this::measure);
+        this.thread = Thread.ofPlatform().daemon().name("pause-monitor").start(this::measure);
     }
 
     /** Stops measuring and returns the result. */

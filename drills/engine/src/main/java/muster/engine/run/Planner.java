@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Action;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.QuotaFull;
 import muster.engine.history.LeadershipView;
@@ -24,7 +25,6 @@ import muster.engine.history.Prediction;
 import muster.engine.history.Quorum;
 import muster.engine.history.Terminology;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 
 /** Plans a drill: its targets, its effect on the quorum, and the write outage predicted from the timers in force. Changes nothing. */
 public final class Planner {
@@ -151,12 +151,7 @@ public final class Planner {
                 .orElseThrow();
         if (longest.compareTo(most) > 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "recovery-too-late",
-                            "this cuts off the access to the nodes of %s, which would then recover by themselves after %d s; at most %d s are allowed",
-                            site.name(),
-                            longest.toSeconds(),
-                            most.toSeconds()),
+                    EngineError.RECOVERY_TOO_LATE.with(site.name(), longest.toSeconds(), most.toSeconds()),
                     "shorten the drill's \"for\", or access the nodes by ssh: muster site add NAME --ssh CONFIG");
         }
         return new ImpactEstimate(
@@ -248,8 +243,7 @@ public final class Planner {
 
     private LeadershipView.AgreedLeader healthyLeader(LeadershipView view, Terminology terms) {
         ClusterHealth.problem(view, terms).ifPresent(problem -> {
-            throw new UserException(
-                    ErrorMessage.of("cluster-unhealthy", "%s; a drill needs a healthy cluster", problem), inspect());
+            throw new UserException(EngineError.CLUSTER_UNHEALTHY.with(problem), inspect());
         });
         return (LeadershipView.AgreedLeader) view.leadership();
     }

@@ -3,16 +3,16 @@ package muster.engine.run;
 import java.time.Duration;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.drill.Step;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
+import muster.engine.error.EngineError;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 
 /** Runs one action that involves several nodes. Each step runs through the guard of its node and has its own event. */
 final class ProcedureRunner implements Procedure.ProgressListener {
@@ -44,9 +44,9 @@ final class ProcedureRunner implements Procedure.ProgressListener {
             String output = procedure.perform((node, command, limit) -> through(node, command, limit, end), this);
             note(new Event.ActionCompleted(place, new Interval(began, now()), output));
             note(new Event.StepEnded(place, output));
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             note(new Event.ActionFailed(place, String.valueOf(e.getMessage())));
-            throw new ClusterException(ErrorMessage.of("action-failed", "%s failed: %s", text, e.getMessage()), e);
+            throw new ClusterException(EngineError.ACTION_FAILED.with(text, e.getMessage()), e);
         } finally {
             procedure
                     .left()
@@ -70,10 +70,8 @@ final class ProcedureRunner implements Procedure.ProgressListener {
             throws InterruptedException {
         Duration left = Duration.ofNanos(end - now());
         if (!left.isPositive()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "action-too-slow",
-                    "it took longer than the %d s that the drill allows",
-                    step.within().toSeconds()));
+            throw new ClusterException(
+                    EngineError.ACTION_TOO_SLOW.with(step.within().toSeconds()));
         }
         NodeGuard guard = new NodeGuard(injectionContext.site(), node);
         Shell.Result result =

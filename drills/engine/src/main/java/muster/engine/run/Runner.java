@@ -14,13 +14,16 @@ import java.util.stream.Collectors;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.Suggestion;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.JournalEntry;
@@ -31,7 +34,6 @@ import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Terminology;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,17 +156,17 @@ public final class Runner {
     }
 
     private UserException untouched(InterruptedException cause) {
-        String what = "cancelled before anything was changed";
         String name = signal.get();
         if (name != null) {
             return UserException.interrupted(
-                    ErrorMessage.of("interrupted", "%s", what), "start again", new Event.Interrupted(name), cause);
+                    EngineError.INTERRUPTED.with(),
+                    Suggestion.of("start again"),
+                    new Event.Interrupted(name).exit(),
+                    cause);
         }
         String why = stopped.get();
         return new UserException(
-                ErrorMessage.of("drill-not-started", "%s", why == null ? what : what + ": " + why),
-                "start again",
-                cause);
+                EngineError.DRILL_NOT_STARTED.with(why == null ? "" : ": " + why), "start again", cause);
     }
 
     private SiteLock lockSite(String who) throws InterruptedException {
@@ -332,7 +334,7 @@ public final class Runner {
                             name == null && why != null
                                     ? new Event.RunFailed(why)
                                     : new Event.Interrupted(name == null ? "INT" : name));
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             recording.journal().accept(new Event.RunFailed(String.valueOf(e.getMessage())));
         }
         // The clean-up must not be interrupted, neither by the signal that ended the drill nor by a later one.
@@ -386,12 +388,10 @@ public final class Runner {
                 .collect(Collectors.joining(", "));
         return left.isEmpty()
                 ? new UserException(
-                        ErrorMessage.of("drill-aborted", "%s; all faults are recovered", problem),
+                        EngineError.DRILL_ABORTED.with(problem),
                         "free space there, or set MUSTER_STATE_HOME to another folder",
                         cause)
                 : UserException.unrecovered(
-                        ErrorMessage.of("recovery-not-verified", "%s; the recovery is not verified: %s", problem, left),
-                        "muster heal",
-                        cause);
+                        EngineError.RECOVERY_NOT_VERIFIED.with(problem, left), "muster heal", cause);
     }
 }

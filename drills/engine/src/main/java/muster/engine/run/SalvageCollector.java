@@ -13,9 +13,9 @@ import muster.engine.cluster.RetainedData;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.history.Event;
 import muster.engine.history.Member;
 import muster.engine.history.RecoveredWrite;
@@ -110,8 +110,7 @@ final class SalvageCollector {
         Member member = retainedData.server();
         Shell.Result result = site.shell(member.node()).run(command, LIMIT);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "lost-rows-unreadable", "cannot read the rows that %s kept: %s", member.name(), result.describe()));
+            throw new ClusterException(EngineError.LOST_ROWS_UNREADABLE.with(member.name(), result.describe()));
         }
         return result.out();
     }

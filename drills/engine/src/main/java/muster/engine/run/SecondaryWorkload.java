@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.Workload;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.LeadershipView;
@@ -73,8 +73,7 @@ final class SecondaryWorkload implements AutoCloseable {
         store().prepare(run, limit);
         LeadershipView view = StatusProbe.pollAll(store(), secondary.members(), clock.zeroNanos(), DEADLINE);
         ClusterHealth.problem(view, Terminology.of(store().name())).ifPresent(problem -> {
-            throw new ClusterException(ErrorMessage.of(
-                    "secondary-store-failed", "%s, which this drill also observes: %s", store().name(), problem));
+            throw new ClusterException(EngineError.SECONDARY_STORE_FAILED.with(store().name(), problem));
         });
         String version = view.states().values().stream()
                 .map(StatusSample.MemberState::version)

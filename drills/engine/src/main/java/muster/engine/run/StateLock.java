@@ -8,9 +8,9 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +37,7 @@ public final class StateLock implements AutoCloseable {
             Optional<StateLock> taken = open(state);
             if (taken.isEmpty()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "another-drill-runs", "another drill runs from %s: %s", state.path(), holder(state)),
+                        EngineError.ANOTHER_DRILL_RUNS.with(state.path(), holder(state)),
                         "wait until it ends, or stop it: muster halt \"why\"");
             }
             StateLock lock = taken.get();
@@ -46,7 +45,7 @@ public final class StateLock implements AutoCloseable {
             return lock;
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("state-not-locked", "%s cannot be locked: %s", state.drillLock(), e.getMessage()),
+                    EngineError.STATE_NOT_LOCKED.with(state.drillLock(), e.getMessage()),
                     "make it writable, or set MUSTER_STATE_HOME to another folder",
                     e);
         }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.Step;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.fault.Injection;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.CallCount;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.history.LeadershipView;
@@ -201,10 +201,7 @@ final class StepRunner {
                 return;
             }
             if (now() > limit) {
-                throw new ClusterException(ErrorMessage.of(
-                        "cluster-unhealthy",
-                        "the cluster became unhealthy before a fault was injected: %s",
-                        problem.get()));
+                throw new ClusterException(EngineError.CLUSTER_BECAME_UNHEALTHY.with(problem.get()));
             }
             pauseUntil(now() + StatusPoller.PERIOD.toNanos());
         }

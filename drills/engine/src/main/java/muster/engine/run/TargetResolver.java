@@ -3,12 +3,12 @@ package muster.engine.run;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.Target;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
-import muster.engine.history.UserException;
 
 /**
  * Resolves the target of a step to members.
@@ -37,9 +37,7 @@ record TargetResolver(List<Member> members) {
             case Target.Every every -> leaderFirst(view);
             case Target.Spared any -> List.of(leaderFirst(view).getLast());
             case Target.Hit hit ->
-                throw UserException.usage(
-                        ErrorMessage.of("no-target", "the drill targets the failed member, but no fault is active"),
-                        "put the step inside an inject");
+                throw UserException.usage(EngineError.NO_FAILED_MEMBER.with(), "put the step inside an inject");
             case Target.Nth nth -> List.of(nth(nth.number()));
             case Target.Named named -> List.of(named(named.member()));
         };
@@ -65,16 +63,12 @@ record TargetResolver(List<Member> members) {
         if (view.leadership() instanceof LeadershipView.AgreedLeader agreed) {
             return named(agreed.leader());
         }
-        throw new UserException(
-                ErrorMessage.of("no-leader", "the drill targets the leader, but there is no leader"), "muster status");
+        throw new UserException(EngineError.NO_LEADER.with(), "muster status");
     }
 
     private Member nth(int number) {
         if (number > members.size()) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "no-target", "the drill targets member %d, but there are only %d", number, members.size()),
-                    "muster drills");
+            throw UserException.usage(EngineError.TARGET_OUT_OF_RANGE.with(number, members.size()), "muster drills");
         }
         return members.get(number - 1);
     }
@@ -84,9 +78,7 @@ record TargetResolver(List<Member> members) {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-member",
-                                "no member is called %s; there are %s",
+                        EngineError.UNKNOWN_MEMBER.with(
                                 name,
                                 String.join(
                                         ", ", members.stream().map(Member::name).toList())),

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,9 +66,7 @@ public final class WorkloadRecord implements AutoCloseable {
             boolean noted = false;
             try {
                 if (lock(open) == null) {
-                    throw new UserException(
-                            ErrorMessage.of("run-data-locked", "%s is locked by another process", file),
-                            "start again in a second");
+                    throw new UserException(EngineError.RUN_DATA_LOCKED.with(file), "start again in a second");
                 }
                 // A channel would fail here after Ctrl-C, as if the file were broken.
                 open.write((Codec.write(location) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -167,11 +165,7 @@ public final class WorkloadRecord implements AutoCloseable {
 
     private static UserException unusable(Path file, Exception cause) {
         return new UserException(
-                ErrorMessage.of(
-                        "run-data-unreadable",
-                        "cannot read %s, the record of a run's test data: %s",
-                        file,
-                        cause.getMessage()),
+                EngineError.RUN_DATA_UNREADABLE.with(file, cause.getMessage()),
                 "make the folder writable and free space there; delete the file if it is damaged",
                 cause);
     }

@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.engine.history.Balances;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Evidence;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
@@ -28,7 +29,6 @@ import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Transfer;
-import muster.engine.history.UserException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,7 +233,8 @@ public final class FakeStore implements Store {
         mustServe();
         Run there = runs.get(run);
         if (there != null && !there.writes().isEmpty()) {
-            throw new UserException(ErrorMessage.of("test", "run %s is there already", run), "choose another name");
+            throw new UserException(
+                    FakeError.FAILED.with("run %s is there already".formatted(run)), "choose another name");
         }
         runs.put(run, new Run());
     }
@@ -278,7 +279,7 @@ public final class FakeStore implements Store {
 
     private void mustServe() {
         if (session != null || dead.size() == members.size()) {
-            throw new ClusterException(ErrorMessage.of("test", "no member serves"));
+            throw new ClusterException(FakeError.FAILED.with("no member serves"));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link Shell}. A site's test extends this class and provides the shell. */

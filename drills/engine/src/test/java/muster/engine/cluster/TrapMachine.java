@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 
 /**
  * Runs scripts as root in their own namespaces, where they cannot change the host: file systems are read-only or in memory, there is no network,
@@ -199,7 +199,7 @@ public final class TrapMachine implements AutoCloseable {
                 if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                     process.descendants().forEach(ProcessHandle::destroyForcibly);
                     process.destroyForcibly();
-                    throw new ClusterException(ErrorMessage.of("test", "no end after %s: %s", LIMIT, command));
+                    throw new ClusterException(FakeError.FAILED.with("no end after %s: %s".formatted(LIMIT, command)));
                 }
                 return new Shell.Result(process.exitValue(), Files.readString(out), Files.readString(err));
             } finally {

@@ -1,5 +1,6 @@
 package muster.engine.fault;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import muster.engine.cluster.ManagerRequest;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
+import muster.engine.error.FakeError;
 import muster.engine.history.Event;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterEach;
@@ -111,7 +113,7 @@ class InjectionTest {
 
         assertThatThrownBy(() -> opened(scene(site, events::add), kill(site)).close())
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("kill of m1 failed: no such process");
+                .satisfies(error(EngineError.RECOVERY_FAILED).with("reason", "no such process"));
 
         assertThat(names())
                 .containsExactly(
@@ -211,7 +213,9 @@ class InjectionTest {
 
         assertThatThrownBy(() -> Injection.open(scene(site, events::add), faults, 1))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("kill of m2 failed: n2 refuses it: the lock's lease has run out");
+                .satisfies(error(EngineError.RECOVERY_FAILED)
+                        .containing("reason", "the lock's lease has run out")
+                        .containing("step", "m2"));
 
         assertThat(site.asked()).noneMatch(script -> script.startsWith("inject"));
         assertThat(events)
@@ -231,7 +235,9 @@ class InjectionTest {
 
         assertThatThrownBy(() -> Injection.open(scene(site, events::add), faults, 1))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("kill of m2 failed: no such process");
+                .satisfies(error(EngineError.RECOVERY_FAILED)
+                        .with("reason", "no such process")
+                        .containing("step", "m2"));
 
         assertThat(site.asked())
                 .containsExactly(
@@ -277,7 +283,7 @@ class InjectionTest {
         NodeFault ordered = ordered(kill(site), new ManagerRequest() {
             @Override
             public String send() {
-                throw new ClusterException(ErrorMessage.of("test", "not at rest"));
+                throw new ClusterException(FakeError.FAILED.with("not at rest"));
             }
 
             @Override

@@ -1,5 +1,6 @@
 package muster.engine.fault;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,8 +10,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.TestFile;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,7 +84,7 @@ class LedgerTest {
 
         assertThatThrownBy(() -> Ledger.open(file.resolve("ledger.jsonl")))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("cannot be written");
+                .satisfies(error(EngineError.LEDGER_NOT_WRITTEN));
     }
 
     private Path path() {

@@ -2,9 +2,9 @@ package muster.engine.fault;
 
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.engine.fault.ModelWorld.Drill;
-import muster.engine.history.ClusterException;
 
 /**
  * One drill in the {@link ModelWorld}. Each phase succeeds, fails, succeeds without an answer, takes effect late, or is the last one before a
@@ -182,6 +182,6 @@ final class ModelDrill implements InjectionProtocol.Opener, InjectionProtocol.Cl
     }
 
     private static ClusterException failure(String message) {
-        return new ClusterException(ErrorMessage.of("test", "%s", message));
+        return new ClusterException(FakeError.FAILED.with(message));
     }
 }

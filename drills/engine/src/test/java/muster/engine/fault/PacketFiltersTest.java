@@ -1,5 +1,6 @@
 package muster.engine.fault;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +14,9 @@ import muster.engine.cluster.Impairment;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.Test;
 
 /** Faults that a node without netem refuses before it changes anything. */
@@ -45,8 +47,10 @@ class PacketFiltersTest {
         assertThatThrownBy(() -> filters(false).impair(DELAY, List.of()))
                 .isInstanceOfSatisfying(UserException.class, error -> {
                     assertThat(error)
-                            .hasMessageContaining("prod cannot delay packets")
-                            .hasMessageContaining("sch_netem");
+                            .satisfies(error(EngineError.PACKET_FILTER_FAILED)
+                                    .with("place", "prod")
+                                    .with("ability", "delay packets")
+                                    .containing("reason", "sch_netem"));
                     assertThat(error.remedy()).contains("modprobe -a sch_netem sch_htb", "linux-modules-extra");
                 });
         assertThat(asked).allMatch(command -> command.contains("--check") || command.contains("unshare --net"));

@@ -17,12 +17,12 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 
 /** A site whose shell gives the answers that a test defines, and records its scripts. */
 public final class ScriptedSite implements Site {
@@ -105,7 +105,7 @@ public final class ScriptedSite implements Site {
         return (command, deadline) -> {
             if (mute.containsKey(node)) {
                 mute.get(node).await();
-                throw new ClusterException(ErrorMessage.of("test", "%s cannot be reached", node));
+                throw new ClusterException(FakeError.FAILED.with("%s cannot be reached".formatted(node)));
             }
             if (ScriptedGuard.meant(command)) {
                 if (Thread.interrupted()) {
@@ -178,7 +178,9 @@ public final class ScriptedSite implements Site {
     public FaultScripts scripts(ResolvedFault fault) {
         if (forbidden.test(fault)) {
             throw new UserException(
-                    ErrorMessage.of("test", "not allowed on %s", fault.member().name()), "allow it");
+                    FakeError.FAILED.with(
+                            "not allowed on %s".formatted(fault.member().name())),
+                    "allow it");
         }
         String name = fault.member().name();
         return new FaultScripts(

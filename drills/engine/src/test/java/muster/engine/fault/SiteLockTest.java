@@ -1,11 +1,13 @@
 package muster.engine.fault;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
-import muster.engine.history.UserException;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +47,10 @@ class SiteLockTest {
 
         assertThatThrownBy(() -> SiteLock.take(two, "a drill", new LockRecord(state.resolve("lock"))))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("only 1 of 2 nodes of lab can be locked, and 2 are needed: n2 cannot be reached");
+                .satisfies(error(EngineError.TOO_FEW_NODES_LOCKED)
+                        .with("locked", 1)
+                        .with("count", 2)
+                        .with("majority", 2)
+                        .containing("reason", "n2"));
     }
 }

@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,7 +155,9 @@ class OperationListTest {
 
         assertThatThrownBy(() -> HistoryReader.read(file))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("history.jsonl:2: ")
-                .hasMessageContaining(why);
+                .satisfies(error(EngineError.LINE_UNREADABLE)
+                        .containing("file", "history.jsonl")
+                        .with("line", 2)
+                        .containing("reason", why));
     }
 }

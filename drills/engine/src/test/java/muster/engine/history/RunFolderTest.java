@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,7 +78,10 @@ class RunFolderTest {
         Files.write(run.journal(), lines.subList(3, lines.size()), StandardOpenOption.APPEND);
         assertThatThrownBy(run::evidence)
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining(run.journal() + ":3: line 2 of the journal is missing");
+                .satisfies(error(EngineError.LINE_MISSING)
+                        .with("file", run.journal())
+                        .with("line", 3)
+                        .with("sequence", 2));
     }
 
     @Test
@@ -85,8 +91,7 @@ class RunFolderTest {
         Files.writeString(run.history(), text.replaceFirst("\"send\":3", "\"send\":4"));
         assertThatThrownBy(run::evidence)
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining(run.history().toString())
-                .hasMessageContaining("was changed after it was written");
+                .satisfies(error(EngineError.LINE_CHANGED).with("file", run.history()));
     }
 
     @Test

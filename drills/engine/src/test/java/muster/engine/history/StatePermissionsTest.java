@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +87,7 @@ class StatePermissionsTest {
 
         assertThatThrownBy(state::restrictToOwner)
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("another program");
+                .satisfies(error(EngineError.STATE_READABLE_BY_OTHERS).containing("reason", "another program"));
         assertThat(permissions(state.path())).isEqualTo("rwxr-xr-x");
 
         allow(state.path(), "rwx------");

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Event;
 import muster.engine.history.JournalEntry;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,9 +118,7 @@ class CancelTest {
 
         assertThatThrownBy(() -> runner.run(request))
                 .isInstanceOfSatisfying(
-                        UserException.class,
-                        e -> assertThat(e.interruption())
-                                .hasValueSatisfying(by -> assertThat(by.exit()).isEqualTo(exit)));
+                        UserException.class, e -> assertThat(e.exit()).isEqualTo(exit));
 
         assertThat(site.asked()).isEmpty();
         assertThat(rehearsal.run(site, Rehearsal.leaderKill()).events()).contains("LockTaken");

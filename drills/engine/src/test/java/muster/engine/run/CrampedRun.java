@@ -3,9 +3,9 @@ package muster.engine.run;
 import java.nio.file.Path;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Workload;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.UserException;
 
 /**
  * Runs a leader kill in a process with a file size limit, which was set before the process started. Prints each script that was run, the

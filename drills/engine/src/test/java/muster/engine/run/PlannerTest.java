@@ -1,5 +1,6 @@
 package muster.engine.run;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,8 @@ import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.fault.DiskFull;
 import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
@@ -29,7 +32,6 @@ import muster.engine.history.LeadershipView;
 import muster.engine.history.Prediction;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -221,7 +223,7 @@ class PlannerTest {
 
         assertThatThrownBy(() -> planner.plan(drill(new ProcessKill(), new Target.Leader()), degraded))
                 .isInstanceOf(UserException.class)
-                .hasMessage("degraded, tolerates 0 more: m3 does not answer; a drill needs a healthy cluster");
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).containing("reason", "m3 does not answer"));
     }
 
     @Test
@@ -233,8 +235,8 @@ class PlannerTest {
                 .asInstanceOf(InstanceOfAssertFactories.type(UserException.class))
                 .satisfies(refused -> {
                     assertThat(refused)
-                            .hasMessage("degraded, tolerates 0 more: m2 does not follow the leader m1;"
-                                    + " a drill needs a healthy cluster");
+                            .satisfies(error(EngineError.CLUSTER_UNHEALTHY)
+                                    .containing("reason", "m2 does not follow the leader m1"));
                     assertThat(refused.remedy()).isEqualTo("muster status");
                 });
     }
@@ -251,7 +253,8 @@ class PlannerTest {
                 .returns("no fault; this performs promote on a healthy cluster", Plan::arithmetic)
                 .satisfies(plan -> assertThat(plan.actions()).hasSize(1));
         assertThat(planner.plan(snapshot, Sights.following("m1", 3)).exceeds()).isFalse();
-        assertThatThrownBy(() -> planner.plan(promote, lonely)).hasMessageContaining("m3 does not follow");
+        assertThatThrownBy(() -> planner.plan(promote, lonely))
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).containing("reason", "m3 does not follow"));
     }
 
     @Test
@@ -262,7 +265,7 @@ class PlannerTest {
         assertThatThrownBy(() ->
                         new Planner(ScriptedSite.working(2)).plan(drill("postgres", stop("p1", List.of())), paused))
                 .isInstanceOf(UserException.class)
-                .hasMessage("p2 raises an alarm: replay is paused; a drill needs a healthy cluster");
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).with("reason", "p2 raises an alarm: replay is paused"));
     }
 
     @Test
@@ -275,8 +278,7 @@ class PlannerTest {
 
         assertThatThrownBy(() -> planner.plan(drill(new ProcessKill(), new Target.QuorumOfMembers()), kine))
                 .isInstanceOf(UserException.class)
-                .hasMessage(
-                        "m1 is kine, not etcd: it has no leader and no quorum to lose; a drill needs a healthy cluster");
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).containing("reason", "m1 is kine"));
     }
 
     @Test
@@ -301,7 +303,7 @@ class PlannerTest {
 
         assertThatThrownBy(() -> planner.plan(drill(new ProcessKill(), new Target.Leader()), full))
                 .isInstanceOf(UserException.class)
-                .hasMessage("m2 raises an alarm: NOSPACE at m2; a drill needs a healthy cluster");
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).containing("reason", "NOSPACE at m2"));
     }
 
     @Test
@@ -310,7 +312,7 @@ class PlannerTest {
 
         assertThatThrownBy(() -> planner.plan(drill, Sights.following("m1", 3)))
                 .isInstanceOf(UserException.class)
-                .hasMessage("no member is called m9; there are m1, m2, m3");
+                .satisfies(error(EngineError.UNKNOWN_MEMBER).with("name", "m9").with("members", "m1, m2, m3"));
     }
 
     private static Step stop(String member, List<Step> meanwhile) {

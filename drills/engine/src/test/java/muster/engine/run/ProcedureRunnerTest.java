@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.TestCommand;
 import muster.engine.drill.Action;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,7 @@ class ProcedureRunnerTest {
 
         private static void demand(Shell.Result result) {
             if (!result.ok()) {
-                throw new ClusterException(ErrorMessage.of("test", "%s", result.describe()));
+                throw new ClusterException(FakeError.FAILED.with(result.describe()));
             }
         }
 

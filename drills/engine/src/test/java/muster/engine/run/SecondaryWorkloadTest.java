@@ -1,5 +1,6 @@
 package muster.engine.run;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,8 +19,9 @@ import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.error.ClusterException;
+import muster.engine.error.EngineError;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,7 @@ class SecondaryWorkloadTest {
 
         assertThatThrownBy(() -> run(rehearsal, site))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("etcd, which this drill also observes");
+                .satisfies(error(EngineError.SECONDARY_STORE_FAILED).with("store", "etcd"));
         assertThat(site.asked()).isEmpty();
     }
 

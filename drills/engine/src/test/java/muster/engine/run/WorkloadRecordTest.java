@@ -1,14 +1,16 @@
 package muster.engine.run;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import muster.engine.error.EngineError;
+import muster.engine.error.UserException;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +68,7 @@ class WorkloadRecordTest {
 
         assertThatThrownBy(() -> WorkloadRecord.in(state))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("bad.json");
+                .satisfies(error(EngineError.RUN_DATA_UNREADABLE).containing("file", "bad.json"));
     }
 
     @Test

@@ -13,13 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.script.MachineFacts;
 import muster.kubernetes.script.RemoteScript;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +81,7 @@ public final class AgentAccess implements NodeAccess {
     @Override
     public int forward(String node, String host, int port) {
         throw new UserException(
-                ErrorMessage.of(
-                        "agent-without-pod-tunnel",
-                        "%s: the node agent reaches only the node's own ports, not those of a pod",
-                        node),
+                KubernetesError.AGENT_WITHOUT_POD_TUNNEL.with(node),
                 "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
     }
 
@@ -121,19 +118,12 @@ public final class AgentAccess implements NodeAccess {
         try (AgentExec exec = reach(node, client -> enter(client, node))) {
             exec.send(remote.input());
             if (!exec.ended(deadline)) {
-                throw new ClusterException(ErrorMessage.of(
-                        "script-killed",
-                        "%s: the script did not end within %d ms; the node will kill it%s",
-                        node,
-                        deadline.toMillis(),
-                        colon(exec.describe())));
+                throw new ClusterException(
+                        KubernetesError.AGENT_SCRIPT_TIMED_OUT.with(node, deadline.toMillis(), colon(exec.describe())));
             }
             return remote.result(exec.out(), exec.err())
-                    .orElseThrow(() -> new ClusterException(ErrorMessage.of(
-                            "agent-disconnected",
-                            "%s: the connection through its node agent broke%s",
-                            node,
-                            colon(exec.describe()))));
+                    .orElseThrow(() -> new ClusterException(
+                            KubernetesError.AGENT_DISCONNECTED.with(node, colon(exec.describe()))));
         }
     }
 
@@ -164,8 +154,7 @@ public final class AgentAccess implements NodeAccess {
      */
     private <T> T reach(String node, ApiCall<T> apiCall) throws InterruptedException {
         if (!node.matches("[a-z0-9][a-z0-9.-]*")) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-node-name", "\"%s\" is not a valid node name", node), "kubectl get nodes");
+            throw UserException.usage(KubernetesError.INVALID_NODE_NAME.with(node), "kubectl get nodes");
         }
         ClusterException first = null;
         for (URI server : order()) {
@@ -178,7 +167,7 @@ public final class AgentAccess implements NodeAccess {
                 first = first == null ? failed : first;
             }
         }
-        throw first == null ? new ClusterException(ErrorMessage.of("no-api-server", "no API server is known")) : first;
+        throw first == null ? new ClusterException(KubernetesError.NO_API_SERVER.with()) : first;
     }
 
     private List<URI> order() {

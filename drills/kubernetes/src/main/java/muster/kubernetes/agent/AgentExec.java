@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
+import muster.engine.error.ClusterException;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.script.RemoteScript;
 
 /**
@@ -92,10 +92,7 @@ final class AgentExec implements AutoCloseable {
             in.write(input.getBytes(StandardCharsets.UTF_8));
             in.flush();
         } catch (IOException e) {
-            throw new ClusterException(
-                    ErrorMessage.of(
-                            "agent-without-script", "%s: its node agent cannot run a script: %s", node, e.getMessage()),
-                    e);
+            throw new ClusterException(KubernetesError.AGENT_WITHOUT_SCRIPT.with(node, e.getMessage()), e);
         }
     }
 
@@ -112,13 +109,13 @@ final class AgentExec implements AutoCloseable {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new ClusterException(ErrorMessage.of("agent-failed", "%s", String.valueOf(e.getMessage())), e);
+            throw new ClusterException(KubernetesError.AGENT_FAILED.with(String.valueOf(e.getMessage())), e);
         }
     }
 
     private void tooMuch() {
-        ended.completeExceptionally(new ClusterException(ErrorMessage.of(
-                "output-too-large", "%s: a script printed more than %d bytes", node, BoundedOutput.MOST)));
+        ended.completeExceptionally(
+                new ClusterException(KubernetesError.OUTPUT_TOO_LARGE.with(node, BoundedOutput.MOST)));
     }
 
     String out() {

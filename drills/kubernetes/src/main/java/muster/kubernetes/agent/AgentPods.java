@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /** Finds the pods of the node agent by the names and labels in {@code k8s-manifests/node-agent}. */
 final class AgentPods {
@@ -34,7 +34,7 @@ final class AgentPods {
                 .list()
                 .getItems();
         if (all.isEmpty()) {
-            throw new UserException(ErrorMessage.of("no-agent", "no node agent is installed on this cluster"), INSTALL);
+            throw new UserException(KubernetesError.NO_AGENT.with(), INSTALL);
         }
         List<Pod> here = all.stream()
                 .filter(pod -> node.equals(pod.getSpec().getNodeName())
@@ -46,18 +46,13 @@ final class AgentPods {
                     .sorted()
                     .distinct()
                     .collect(Collectors.joining(", "));
-            throw new UserException(
-                    ErrorMessage.of("no-agent", "%s has no node agent; there is one on %s", node, elsewhere), LIST);
+            throw new UserException(KubernetesError.NO_AGENT_ON_NODE.with(node, elsewhere), LIST);
         }
         return here.stream()
                 .filter(pod -> "Running".equals(pod.getStatus().getPhase()))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(ErrorMessage.of(
-                        "agent-not-running",
-                        "%s: its node agent does not run: %s; next: %s",
-                        node,
-                        why(here.getFirst()),
-                        LIST)))
+                .orElseThrow(() ->
+                        new ClusterException(KubernetesError.AGENT_NOT_RUNNING.with(node, why(here.getFirst()), LIST)))
                 .getMetadata()
                 .getName();
     }

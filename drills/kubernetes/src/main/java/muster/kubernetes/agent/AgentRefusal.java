@@ -3,11 +3,11 @@ package muster.kubernetes.agent;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
 import java.net.URI;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.engine.command.ForeignText;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiUnreachable;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Converts an error of an API server. Throws an exception for a problem that the operator must fix, and returns one
@@ -39,39 +39,20 @@ final class AgentRefusal {
         return switch (code(error)) {
             case UNAUTHORIZED ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "api-server-rejects-credentials",
-                                "the API server %s rejects these credentials",
-                                server),
+                        KubernetesError.API_SERVER_REJECTS_CREDENTIALS.with(server),
                         "copy a new kubeconfig from a server, or log in again",
                         error);
             case FORBIDDEN ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "api-server-forbids",
-                                "%s: these credentials may not run commands in the node agents of the namespace %s",
-                                node,
-                                AgentPods.NAMESPACE),
+                        KubernetesError.AGENT_EXEC_FORBIDDEN.with(node, AgentPods.NAMESPACE),
                         "act as muster-drill (kubectl apply -k k8s-manifests/roles), or use --ssh",
                         error);
             case 0, -1 ->
                 new ClusterException(
-                        ErrorMessage.of(
-                                "agent-unreachable",
-                                "%s cannot be reached through its node agent: %s",
-                                node,
-                                ApiUnreachable.describe(server, error)),
-                        error);
+                        KubernetesError.AGENT_UNREACHABLE.with(node, ApiUnreachable.describe(server, error)), error);
             default ->
                 new ClusterException(
-                        ErrorMessage.of(
-                                "agent-unreachable",
-                                "%s cannot be reached through its node agent: %s answers HTTP %d: %s",
-                                node,
-                                server,
-                                code(error),
-                                describe(error)),
-                        error);
+                        KubernetesError.AGENT_REQUEST_FAILED.with(node, server, code(error), describe(error)), error);
         };
     }
 

@@ -9,12 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.ApiRequests;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Sends a request to the API servers one after another until one responds or the deadline expires. All requests
@@ -78,8 +78,8 @@ final class ApiFailover {
                 }
             }
             if (System.nanoTime() >= untilNanos) {
-                throw new ClusterException(ErrorMessage.of(
-                        "api-server-unreachable", "no API server %s: %s", what, String.join("; ", errors)));
+                throw new ClusterException(
+                        KubernetesError.ALL_API_SERVERS_FAILED.with(what, String.join("; ", errors)));
             }
             pause();
         }
@@ -98,8 +98,7 @@ final class ApiFailover {
     private static void refuseForbidden(ApiRequests.Request request, ApiRequests.Reply reply) {
         if (reply.status() == FORBIDDEN || reply.status() == UNAUTHORIZED) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "api-server-forbids", "these credentials may not: %s", ApiResponse.message(reply.text())),
+                    KubernetesError.REQUEST_FORBIDDEN.with(ApiResponse.message(reply.text())),
                     Suggestion.of(
                             "grant the permissions of k8s-manifests/roles, or use other credentials (%s %s)",
                             request.method(), request.path()));

@@ -5,7 +5,7 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Outcome;
 import muster.kubernetes.ApiRequests;
 import org.jspecify.annotations.Nullable;

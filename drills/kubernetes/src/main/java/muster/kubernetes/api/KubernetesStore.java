@@ -8,16 +8,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * The Kubernetes API as a store. Registers are ConfigMaps in the namespace {@code muster}, and each API server is
@@ -115,12 +115,7 @@ public final class KubernetesStore implements Store {
                 .size();
         if (there > 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "run-data-exists",
-                            "namespace %s already holds %d ConfigMaps of %s",
-                            RegisterMap.NAMESPACE,
-                            there,
-                            run),
+                    KubernetesError.RUN_CONFIG_MAPS_EXIST.with(RegisterMap.NAMESPACE, there, run),
                     Suggestion.of(
                             "kubectl delete configmap -n %s -l %s=%s",
                             RegisterMap.NAMESPACE, RegisterMap.LABEL, map.label()));

@@ -12,15 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.kubernetes.ApiRequests;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Measures work that only the holder of a lease does, from the outside. A write creates an object, and is
@@ -102,13 +102,7 @@ public final class LeaseStore implements Store {
         int there = work.objects(run).list(failover).size();
         if (there > 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "run-data-exists",
-                            "namespace %s already holds %d %s of %s",
-                            RegisterMap.NAMESPACE,
-                            there,
-                            work.resource(),
-                            run),
+                    KubernetesError.RUN_DATA_EXISTS.with(RegisterMap.NAMESPACE, there, work.resource(), run),
                     Suggestion.of(
                             "kubectl delete %s -n %s -l %s=%s",
                             work.resource(), RegisterMap.NAMESPACE, RegisterMap.LABEL, RegisterMap.label(run)));

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
 import muster.kubernetes.ApiRequests;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * The Kubernetes API together with pods on its nodes. It shows whether pods continue to serve requests while the
@@ -177,11 +177,8 @@ public final class PodStore implements Store {
                 return;
             }
         } while (failover.awaitRetry());
-        throw new ClusterException(ErrorMessage.of(
-                "pods-unreachable",
-                "web servers in pods do not answer: %s (kubectl get pods -n %s; or a packet filter before the nodes' ports)",
-                String.join(", ", silent),
-                RegisterMap.NAMESPACE));
+        throw new ClusterException(
+                KubernetesError.PODS_UNREACHABLE.with(String.join(", ", silent), RegisterMap.NAMESPACE));
     }
 
     private static RunObjects pods(String run) {

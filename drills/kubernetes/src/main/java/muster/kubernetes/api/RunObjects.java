@@ -40,7 +40,7 @@ record RunObjects(String group, String resource, String run) {
     /**
      * Deletes all of them with one request, and waits until none is left or the deadline has expired.
      *
-     * @throws muster.engine.history.ClusterException if no API server executes the request
+     * @throws muster.engine.error.ClusterException if no API server executes the request
      */
     Store.Removal remove(ApiFailover failover) throws InterruptedException {
         long there = list(failover).size();

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ public record NodeCheckup(
      *
      * @param data the folder with the etcd data, which on K3s contains a folder {@code snapshots}; empty if unknown
      * @throws ClusterException if the node cannot be reached or its output is invalid
-     * @throws muster.engine.history.UserException if access is denied
+     * @throws muster.engine.error.UserException if access is denied
      * @throws InterruptedException if this thread is interrupted
      */
     public static NodeCheckup of(String node, Shell shell, String data) throws InterruptedException {
@@ -90,8 +90,7 @@ public record NodeCheckup(
         Long now = reported.get("now");
         Long user = reported.get("user");
         if (now == null || user == null) {
-            throw new ClusterException(
-                    ErrorMessage.of("clock-unreadable", "%s: cannot read its clock: %s", node, result.describe()));
+            throw new ClusterException(KubernetesError.CLOCK_UNREADABLE.with(node, result.describe()));
         }
         Long free = reported.get("free");
         Long size = reported.get("size");

@@ -31,8 +31,8 @@ public final class HostLocalAddress {
      *
      * @param address another numeric address of the host
      * @return the address; empty if the host does not reach the port at either
-     * @throws muster.engine.history.ClusterException if the host cannot be reached
-     * @throws muster.engine.history.UserException if access is denied
+     * @throws muster.engine.error.ClusterException if the host cannot be reached
+     * @throws muster.engine.error.UserException if access is denied
      * @throws InterruptedException if this thread is interrupted
      */
     public static Optional<String> of(Shell shell, String address, int port) throws InterruptedException {

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Timers;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.site.ServerUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,7 @@ public record HostSurvey(
      * @param unit the name of the unit without {@code .service}
      * @param port the port on which it should listen; 0 to skip this check
      * @throws ClusterException if the host cannot be reached or its output is invalid
-     * @throws muster.engine.history.UserException if access is denied
+     * @throws muster.engine.error.UserException if access is denied
      * @throws InterruptedException if this thread is interrupted
      */
     public static HostSurvey of(String host, Shell shell, String unit, int port) throws InterruptedException {
@@ -99,12 +99,7 @@ public record HostSurvey(
         });
         String load = reported.get("load");
         if (!result.ok() || load == null) {
-            throw new ClusterException(ErrorMessage.of(
-                    "systemd-silent",
-                    "%s: systemd does not report the state of %s: %s",
-                    host,
-                    unit,
-                    result.describe()));
+            throw new ClusterException(KubernetesError.SYSTEMD_SILENT.with(host, unit, result.describe()));
         }
         Long pid = reported.containsKey("pid") ? Long.valueOf(number(reported.get("pid"), 0)) : null;
         return new HostSurvey(

@@ -2,11 +2,11 @@ package muster.kubernetes.pods;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Checks whether PostgreSQL servers are ready for a drill: there is one primary, all others are its standbys, and
@@ -35,11 +35,7 @@ public final class PodReadiness {
         for (StatusSample sample : view.statusSamples()) {
             if (!(sample.response() instanceof StatusSample.ReplicationSample)) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "server-unreachable",
-                                "%s does not answer as PostgreSQL: %s",
-                                sample.member(),
-                                describe(sample.response())),
+                        KubernetesError.POSTGRES_UNREACHABLE.with(sample.member(), describe(sample.response())),
                         Suggestion.of("kubectl logs -n NAMESPACE %s", sample.member()));
             }
         }
@@ -49,16 +45,11 @@ public final class PodReadiness {
         String names = primaries.stream().map(StatusSample::member).collect(Collectors.joining(" and "));
         if (primaries.size() > 1) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "split-brain",
-                            "%s are both primary: resolve this split brain before you run a drill",
-                            names),
-                    Suggestion.of("muster reconcile --site %s", site));
+                    KubernetesError.SPLIT_BRAIN.with(names), Suggestion.of("muster reconcile --site %s", site));
         }
         if (primaries.isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of("no-primary", "no server is the primary: every one of them is in recovery"),
-                    "promote the one that got farthest: SELECT pg_promote()");
+                    KubernetesError.NO_PRIMARY.with(), "promote the one that got farthest: SELECT pg_promote()");
         }
         view.statusSamples().forEach(sample -> requireAttached(sample, primaries.getFirst()));
     }
@@ -68,13 +59,8 @@ public final class PodReadiness {
         StatusSample.ReplicationSample its = server(primary);
         if (!own.id().equals(its.id())) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "another-cluster",
-                            "%s belongs to a different cluster than %s: their system identifiers are %s and %s",
-                            standby.member(),
-                            primary.member(),
-                            own.id(),
-                            its.id()),
+                    KubernetesError.ANOTHER_SYSTEM_IDENTIFIER.with(
+                            standby.member(), primary.member(), own.id(), its.id()),
                     "rebuild it: delete its claim and its pod");
         }
         if (own.role() == StatusSample.Role.LEADER) {
@@ -82,22 +68,12 @@ public final class PodReadiness {
         }
         if (own.role() == StatusSample.Role.NO_LEADER) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-primary",
-                            "%s is a standby without a primary: without %s there is no server to promote",
-                            standby.member(),
-                            primary.member()),
+                    KubernetesError.STANDBY_WITHOUT_PRIMARY.with(standby.member(), primary.member()),
                     Suggestion.of("see why it does not stream: kubectl logs -n NAMESPACE %s", standby.member()));
         }
         if (own.term() != its.term()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "another-timeline",
-                            "%s is on timeline %d, and its primary %s on %d",
-                            standby.member(),
-                            own.term(),
-                            primary.member(),
-                            its.term()),
+                    KubernetesError.ANOTHER_TIMELINE.with(standby.member(), own.term(), primary.member(), its.term()),
                     Suggestion.of("see why it does not follow: kubectl logs -n NAMESPACE %s", standby.member()));
         }
     }
@@ -115,13 +91,7 @@ public final class PodReadiness {
         long wanted = COPIES * used + ROOM_BYTES;
         if (free < wanted) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "disk-space-missing",
-                            "%s: its volume has %d MiB free, and copies of its %d MiB of data may need %d MiB",
-                            server,
-                            free / MEBIBYTE,
-                            used / MEBIBYTE,
-                            wanted / MEBIBYTE),
+                    KubernetesError.VOLUME_TOO_SMALL.with(server, free / MEBIBYTE, used / MEBIBYTE, wanted / MEBIBYTE),
                     "give it a larger volume claim, or delete copies in /data/kept-* that are not needed");
         }
     }
@@ -132,13 +102,7 @@ public final class PodReadiness {
                 .map(line -> Long.parseLong(line.substring(name.length() + 1)))
                 .findFirst()
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "disk-space-unknown",
-                                "%s: its volume cannot be measured: no %s in \"%s\"",
-                                server,
-                                name,
-                                survey.strip()),
-                        PodSearch.INSTALL));
+                        KubernetesError.DISK_SPACE_UNKNOWN.with(server, name, survey.strip()), PodSearch.INSTALL));
     }
 
     private static StatusSample.ReplicationSample server(StatusSample sample) {

@@ -9,14 +9,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.ApiUnreachable;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ObjectField;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.postgres.ManagedCluster;
 import muster.kubernetes.postgres.ManagerRefusal;
 
@@ -78,7 +78,7 @@ public final class PodSearch {
             try (KubernetesClient client = api.kubeconfig().client(server)) {
                 return request.apply(client);
             } catch (KubernetesClientException e) {
-                throw new ClusterException(ErrorMessage.of("pods-unreadable", "%s", failed(set, server, e)));
+                throw new ClusterException(KubernetesError.PODS_UNREADABLE.with(failed(set, server, e)));
             }
         });
     }
@@ -87,18 +87,12 @@ public final class PodSearch {
         return switch (error.getCode()) {
             case UNAUTHORIZED ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "api-server-rejects-credentials",
-                                "the API server %s rejects these credentials",
-                                server),
+                        KubernetesError.API_SERVER_REJECTS_CREDENTIALS.with(server),
                         "copy a new kubeconfig from a server, or log in again",
                         error);
             case FORBIDDEN ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "api-server-forbids",
-                                "these credentials may not read StatefulSets and pods of the namespace %s",
-                                set.namespace()),
+                        KubernetesError.POD_LIST_FORBIDDEN.with(set.namespace()),
                         "grant get and list on both there, as k8s-manifests/postgres/look.yaml does",
                         error);
             case 0, -1 -> ApiUnreachable.describe(server, error);
@@ -118,12 +112,8 @@ public final class PodSearch {
         }
         if (set == null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "unknown-statefulset",
-                            "there is no StatefulSet %s in the namespace %s%s",
-                            podSet.name(),
-                            podSet.namespace(),
-                            ManagerRefusal.others(client)),
+                    KubernetesError.UNKNOWN_STATEFULSET.with(
+                            podSet.name(), podSet.namespace(), ManagerRefusal.others(client)),
                     INSTALL + ", or name another: --statefulset NAMESPACE/NAME");
         }
         requireOurs(podSet, set);
@@ -137,12 +127,7 @@ public final class PodSearch {
                         .toList();
         if (pods.size() < 2) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-standby",
-                            "%s has %s; a drill needs a primary and a standby",
-                            podSet,
-                            pods.isEmpty() ? "no pod" : "one pod"),
-                    inspect(podSet));
+                    KubernetesError.NO_STANDBY.with(podSet, pods.isEmpty() ? "no pod" : "one pod"), inspect(podSet));
         }
         return pods;
     }
@@ -155,22 +140,11 @@ public final class PodSearch {
     private static void requireOurs(PodSet podSet, StatefulSet set) {
         if (!supervised(set)) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "foreign-statefulset",
-                            "%s was not created from Muster's manifests: its containers would start PostgreSQL again during a drill",
-                            podSet),
-                    "install a StatefulSet for drills: " + INSTALL);
+                    KubernetesError.FOREIGN_STATEFULSET.with(podSet), "install a StatefulSet for drills: " + INSTALL);
         }
         String version = set.getMetadata().getLabels().get(SUPERVISOR);
         if (!VERSION.equals(version)) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "earlier-statefulset",
-                            "%s was created by another version of Muster (%s=%s)",
-                            podSet,
-                            SUPERVISOR,
-                            version),
-                    INSTALL);
+            throw new UserException(KubernetesError.EARLIER_STATEFULSET.with(podSet, SUPERVISOR, version), INSTALL);
         }
     }
 
@@ -189,8 +163,7 @@ public final class PodSearch {
                             .anyMatch(container -> container.getState() != null
                                     && container.getState().getRunning() != null);
             if (!up) {
-                throw new UserException(
-                        ErrorMessage.of("pod-not-running", "%s does not run: %s", name, why(pod)), inspect(set));
+                throw new UserException(KubernetesError.POD_NOT_RUNNING.with(name, why(pod)), inspect(set));
             }
             String object = "pod %s/%s".formatted(set.namespace(), name);
             return new ServerPod(

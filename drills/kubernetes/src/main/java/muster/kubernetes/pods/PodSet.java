@@ -1,8 +1,8 @@
 package muster.kubernetes.pods;
 
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * The name of a StatefulSet.
@@ -26,9 +26,7 @@ public record PodSet(String namespace, String name) {
         String[] parts = text.split("/", -1);
         if (parts.length != 2 || !parts[0].matches(WORD) || !parts[1].matches(WORD)) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "invalid-statefulset", "\"%s\" is not a StatefulSet; expected NAMESPACE/NAME", text),
-                    Suggestion.of("--statefulset %s", USUAL));
+                    KubernetesError.INVALID_STATEFULSET.with(text), Suggestion.of("--statefulset %s", USUAL));
         }
         return new PodSet(parts[0], parts[1]);
     }

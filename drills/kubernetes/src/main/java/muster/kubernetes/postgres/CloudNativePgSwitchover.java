@@ -16,15 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.ManagerRequest;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiObjects;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.ApiUnreachable;
 import muster.kubernetes.Permission;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Requests a switchover in the same way as {@code kubectl cnpg promote}: it sets another target primary in the
@@ -84,13 +84,8 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
         });
         if (!may) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "api-server-forbids",
-                            "these credentials may not %s %s of %s in %s: CloudNativePG needs that for a switchover",
-                            needed.verb(),
-                            needed.resource(),
-                            needed.group(),
-                            namespace),
+                    KubernetesError.SWITCHOVER_FORBIDDEN.with(
+                            needed.verb(), needed.resource(), needed.group(), namespace),
                     Permission.grantSwitchover(namespace));
         }
     }
@@ -115,8 +110,7 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
                 throw refused(reply);
             }
         }
-        throw new ClusterException(ErrorMessage.of(
-                "object-keeps-changing", "%s: another client keeps changing the Cluster resource", name()));
+        throw new ClusterException(KubernetesError.OBJECT_KEEPS_CHANGING.with(name()));
     }
 
     @Override
@@ -143,14 +137,8 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
                 && handover.from().equals(status.currentPrimary())
                 && handover.from().equals(status.targetPrimary());
         if (!stable) {
-            throw new ClusterException(ErrorMessage.of(
-                    "switchover-primary-changed",
-                    "%s changed since its primary was %s: %s, current primary %s, target primary %s",
-                    name(),
-                    handover.from(),
-                    status.phase(),
-                    status.currentPrimary(),
-                    status.targetPrimary()));
+            throw new ClusterException(KubernetesError.SWITCHOVER_PRIMARY_CHANGED.with(
+                    name(), handover.from(), status.phase(), status.currentPrimary(), status.targetPrimary()));
         }
     }
 
@@ -212,23 +200,19 @@ public final class CloudNativePgSwitchover implements ManagerRequest {
                 return access.send(request, TURN).get(TURN.toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 throw new ClusterException(
-                        ErrorMessage.of("api-server-unreachable", "%s", ApiUnreachable.describe(server, e)));
+                        KubernetesError.API_SERVER_UNREACHABLE.with(ApiUnreachable.describe(server, e)));
             } catch (TimeoutException e) {
-                throw new ClusterException(
-                        ErrorMessage.of("api-server-silent", "the API server %s does not answer in time", server));
+                throw new ClusterException(KubernetesError.SWITCHOVER_REQUEST_TIMED_OUT.with(server));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new ClusterException(
-                        ErrorMessage.of("interrupted", "%s: the request was interrupted", name()), e);
+                throw new ClusterException(KubernetesError.INTERRUPTED.with(name()), e);
             }
         });
     }
 
     private ClusterException refused(ApiRequests.Reply reply) {
         String message = String.valueOf(PatroniMember.json(reply.text()).getOrDefault("message", reply.text()));
-        return new ClusterException(ErrorMessage.of(
-                "api-server-error",
-                "%s: the API server answers HTTP %d: %s%s",
+        return new ClusterException(KubernetesError.SWITCHOVER_REQUEST_FAILED.with(
                 name(),
                 reply.status(),
                 message,

@@ -27,7 +27,7 @@ public record ManagedPod(String name, String uid, String node, String address, S
      *
      * @param api returns the URL of a pod's management API
      * @param synchronous the names of the synchronous standbys
-     * @throws muster.engine.history.UserException if a field of a pod is invalid
+     * @throws muster.engine.error.UserException if a field of a pod is invalid
      */
     static List<ManagedPod> running(Stream<Pod> pods, Function<Pod, String> api, Set<String> synchronous) {
         return pods.filter(pod -> pod.getMetadata().getDeletionTimestamp() == null

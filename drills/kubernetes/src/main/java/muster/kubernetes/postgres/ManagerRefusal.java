@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Rejects drills on PostgreSQL under the control of a manager. The manager would promote or restart the servers
@@ -77,11 +77,8 @@ public final class ManagerRefusal {
 
     static UserException refusal(PostgresGroup group) {
         return new UserException(
-                ErrorMessage.of(
-                        "managed-by-operator",
-                        "%s is managed by %s; a drill would conflict with it. Nothing was changed",
-                        group.title(),
-                        group.manager().title()),
+                KubernetesError.MANAGED_BY_OPERATOR.with(
+                        group.title(), group.manager().title()),
                 group.manager()
                         .drill()
                         .map(drill -> Suggestion.of("muster run %s --site NAME --statefulset %s", drill, group.title()))

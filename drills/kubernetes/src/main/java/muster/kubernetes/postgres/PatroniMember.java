@@ -58,7 +58,7 @@ record PatroniMember(
     /**
      * Returns the URL of the member's REST API without a path, such as {@code http://10.42.0.9:8008}.
      *
-     * @throws muster.engine.history.UserException if the annotation contains no such URL
+     * @throws muster.engine.error.UserException if the annotation contains no such URL
      */
     static String api(Pod pod) {
         String api = of(pod).map(PatroniMember::api).orElse(null);

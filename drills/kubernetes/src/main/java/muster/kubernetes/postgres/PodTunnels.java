@@ -13,9 +13,9 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +61,7 @@ public final class PodTunnels implements AutoCloseable {
             forwards.put(route, opened);
             return opened.getLocalPort();
         } catch (KubernetesClientException e) {
-            throw new ClusterException(
-                    ErrorMessage.of(
-                            "port-not-forwarded", "%s: cannot forward a port to it: %s", pod.name(), e.getMessage()),
-                    e);
+            throw new ClusterException(KubernetesError.PORT_NOT_FORWARDED.with(pod.name(), e.getMessage()), e);
         }
     }
 
@@ -100,8 +97,7 @@ public final class PodTunnels implements AutoCloseable {
                 forward.close();
             }
         } catch (IOException e) {
-            throw new ClusterException(
-                    ErrorMessage.of("port-not-closed", "a forwarded port cannot be closed: %s", e.getMessage()), e);
+            throw new ClusterException(KubernetesError.PORT_NOT_CLOSED.with(e.getMessage()), e);
         } finally {
             client.close();
         }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ObjectField;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.status.NodeSurvey;
 
 /**
@@ -83,12 +83,10 @@ record DiscoveredServer(
         Shell.Result result = shell.run(QUERY.with(survey.data()), DEADLINE);
         if (result.exit() == NO_CURL) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "program-missing", "%s: curl is not installed, and Muster needs it to query etcd", host),
-                    Suggestion.of("install the package curl on %s", host));
+                    KubernetesError.PROGRAM_MISSING.with(host), Suggestion.of("install the package curl on %s", host));
         }
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("etcd-unreadable", "%s: %s", host, result.describe()));
+            throw new ClusterException(KubernetesError.ETCD_UNREADABLE.with(host, result.describe()));
         }
         return new DiscoveredServer(
                 host,

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Procedure;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,8 +234,7 @@ public final class EtcdRecovery {
                         .orElseThrow();
             }
             if (System.nanoTime() > giveUp) {
-                throw new ClusterException(ErrorMessage.of(
-                        "recovery-incomplete", "every step is done, but the cluster is still incomplete: %s", wrong));
+                throw new ClusterException(KubernetesError.RECOVERY_INCOMPLETE.with(wrong));
             }
             Thread.sleep(Duration.ofSeconds(1));
         }

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Optional;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * The script that runs every step on its node. Each call sends the script's text, so that it need not be installed
@@ -45,7 +45,7 @@ final class RecoveryScript {
             }
             MemberReport report = MemberReport.of(server.node(), result.out());
             return report.silent() ? report.withEnd(logEnd(server)) : report;
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             return MemberReport.closed(server.node(), String.valueOf(e.getMessage()));
         }
     }
@@ -110,9 +110,7 @@ final class RecoveryScript {
         if (!result.ok()) {
             String why =
                     result.err().isBlank() ? result.describe() : result.err().strip();
-            throw new ClusterException(ErrorMessage.of(
-                    "recovery-failed",
-                    "%s",
+            throw new ClusterException(KubernetesError.RECOVERY_FAILED.with(
                     why.startsWith(server.node()) ? why : "%s: %s".formatted(server.node(), why)));
         }
         return result.out();

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.status.NodeSurvey;
 
 /**
@@ -54,18 +54,12 @@ public final class ServerDiscovery {
         public void requireEveryVoter() {
             if (!missing.isEmpty()) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "voter-unknown",
-                                "etcd also has the voter %s, which is none of these servers",
-                                String.join(", ", missing)),
+                        KubernetesError.VOTER_UNKNOWN.with(String.join(", ", missing)),
                         "add its server to --servers; if that server is permanently lost, also: --lost SERVER");
             }
             if (!unknown.isEmpty()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "voters-unknown",
-                                "the voters are not known, because K3s does not run on %s",
-                                String.join(", ", unknown)),
+                        KubernetesError.VOTERS_UNKNOWN.with(String.join(", ", unknown)),
                         Suggestion.of(
                                 "ssh %s systemctl start --no-block k3s, wait a minute, and repeat this command",
                                 unknown.getFirst()));
@@ -132,10 +126,7 @@ public final class ServerDiscovery {
             }
             if (!found.isEmpty() && !authority.isEmpty() && !found.equals(authority)) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "an unfinished recovery has the same server names, but ssh %s reaches another cluster now",
-                                server.node()),
+                        KubernetesError.RECOVERY_OF_ANOTHER_CLUSTER.with(server.node()),
                         Suggestion.of("muster recover etcd"));
             }
         }
@@ -146,8 +137,8 @@ public final class ServerDiscovery {
         if (!server.unit().equals("k3s")) {
             throw new UserException(
                     server.unit().isEmpty()
-                            ? ErrorMessage.of("no-k3s-server", "%s has no K3s server: systemd has no unit k3s", host)
-                            : ErrorMessage.of("no-k3s-server", "%s is a K3s agent, not a server", host),
+                            ? KubernetesError.NO_K3S_SERVER.with(host)
+                            : KubernetesError.NODE_IS_K3S_AGENT.with(host),
                     server.unit().isEmpty()
                             ? Suggestion.of(
                                     "install K3s on %s with the token of the cluster, or if that server is lost: --lost %s",
@@ -157,19 +148,12 @@ public final class ServerDiscovery {
         String endpoint = server.survey().endpoint();
         if (endpoint != null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-embedded-etcd",
-                            "%s uses an external datastore (%s), not embedded etcd",
-                            host,
-                            endpoint),
+                    KubernetesError.DATASTORE_IS_EXTERNAL.with(host, endpoint),
                     "recover that database with its own tools");
         }
         if (server.survey().sqlite() && !server.survey().wal()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-embedded-etcd",
-                            "%s stores its cluster in SQLite, not in etcd: there is no quorum to recover",
-                            host),
+                    KubernetesError.DATASTORE_IS_SQLITE.with(host),
                     othersHaveEtcd
                             ? reinitialized(server, "/server/db")
                             : Suggestion.of("ssh %s journalctl -u k3s -n 50", host));
@@ -183,8 +167,7 @@ public final class ServerDiscovery {
                         && !one.addresses().isEmpty()
                         && one.addresses().equals(other.addresses())) {
                     throw UserException.usage(
-                            ErrorMessage.of(
-                                    "same-server-twice", "%s and %s are the same server", one.host(), other.host()),
+                            KubernetesError.SAME_SERVER_TWICE.with(one.host(), other.host()),
                             Suggestion.of("leave %s out of --servers", other.host()));
                 }
             }
@@ -196,10 +179,7 @@ public final class ServerDiscovery {
         for (DiscoveredServer server : reached) {
             if (!server.authority().isEmpty() && !server.authority().equals(authority)) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "%s belongs to another cluster: its CA certificate is not that of the other servers",
-                                server.host()),
+                        KubernetesError.ANOTHER_CERTIFICATE_AUTHORITY.with(server.host()),
                         reinitialized(server, "/server"));
             }
         }
@@ -213,10 +193,7 @@ public final class ServerDiscovery {
         for (DiscoveredServer server : reached) {
             if (!server.voters().isEmpty() && Collections.disjoint(server.voters(), voters)) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "%s runs a separate etcd cluster, which has none of the other servers' members",
-                                server.host()),
+                        KubernetesError.SEPARATE_ETCD_CLUSTER.with(server.host()),
                         reinitialized(server, "/server/db/etcd"));
             }
         }

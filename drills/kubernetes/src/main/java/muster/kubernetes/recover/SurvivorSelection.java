@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the server from which the cluster is rebuilt. */
@@ -65,11 +65,7 @@ public final class SurvivorSelection {
     private void requireNoQuorum() {
         accounts.stream().filter(MemberReport::serves).findFirst().ifPresent(account -> {
             throw new UserException(
-                    ErrorMessage.of(
-                            "quorum-exists",
-                            "%s has a majority: %s answered a linearizable read. Nothing was changed.",
-                            site,
-                            account.node()),
+                    KubernetesError.QUORUM_EXISTS.with(site, account.node()),
                     "bring the others back one at a time (see: muster drills show etcd-member-replace); to go back to a snapshot: --snapshot FILE");
         });
     }
@@ -80,8 +76,7 @@ public final class SurvivorSelection {
                 .findFirst()
                 .ifPresent(account -> {
                     throw new UserException(
-                            ErrorMessage.of(
-                                    "server-unreachable", "%s may still run: %s", account.node(), account.closed()),
+                            KubernetesError.LOST_SERVER_MAY_RUN.with(account.node(), account.closed()),
                             Suggestion.of(
                                     "make it reachable, or switch it off permanently and add: --lost %s",
                                     account.node()));
@@ -96,10 +91,7 @@ public final class SurvivorSelection {
                 .collect(Collectors.joining(", "));
         if (!silent.isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "newest-server-unknown",
-                            "cannot read the last raft index of %s, so the server with the newest data is unknown",
-                            silent),
+                    KubernetesError.NEWEST_SERVER_UNKNOWN.with(silent),
                     Suggestion.of(
                             "ssh %s systemctl start k3s, wait a minute, and start again; or name the one to keep: --survivor NODE",
                             silent.replaceAll(",.*", "")));
@@ -112,7 +104,7 @@ public final class SurvivorSelection {
             return ranked.getFirst();
         }
         throw new UserException(
-                ErrorMessage.of("no-etcd-data", "no server of %s has any etcd data: no server can be recovered", site),
+                KubernetesError.NO_ETCD_DATA.with(site),
                 "restore a snapshot on the server that has it: --snapshot FILE --survivor NODE");
     }
 
@@ -121,9 +113,7 @@ public final class SurvivorSelection {
                 .filter(account -> account.node().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-server",
-                                "%s is not a server with etcd; those are %s",
+                        KubernetesError.UNKNOWN_SERVER.with(
                                 wanted,
                                 accounts.stream().map(MemberReport::node).collect(Collectors.joining(", "))),
                         Suggestion.of("--survivor %s", accounts.getFirst().node())));
@@ -132,33 +122,21 @@ public final class SurvivorSelection {
     private static void requireResettable(MemberReport survivor, boolean snapshot) {
         if (!survivor.closed().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "server-unreachable", "%s cannot be reached: %s", survivor.node(), survivor.closed()),
+                    KubernetesError.SURVIVOR_UNREACHABLE.with(survivor.node(), survivor.closed()),
                     "name another --survivor");
         }
         if (!survivor.database() && !snapshot) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-etcd-data",
-                            "%s has no etcd data: the cluster cannot be rebuilt from it",
-                            survivor.node()),
-                    "name another --survivor");
+                    KubernetesError.SURVIVOR_WITHOUT_DATA.with(survivor.node()), "name another --survivor");
         }
         if (survivor.flagged()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "server-already-reset",
-                            "%s was reset and not started since (reset-flag): K3s refuses a second time",
-                            survivor.node()),
+                    KubernetesError.SERVER_ALREADY_RESET.with(survivor.node()),
                     Suggestion.of("ssh %s systemctl start k3s, and then repeat this command", survivor.node()));
         }
         if (survivor.taken() != null) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "another-recovery-runs",
-                            "%s is in use by another recovery, %s, which was started elsewhere",
-                            survivor.node(),
-                            survivor.taken()),
+                    KubernetesError.ANOTHER_RECOVERY_RUNS.with(survivor.node(), survivor.taken()),
                     Suggestion.of(
                             "continue it there; or, if it was abandoned: ssh %s rm /var/lib/muster/recovery",
                             survivor.node()));
@@ -166,12 +144,7 @@ public final class SurvivorSelection {
         long needed = survivor.databaseBytes() + survivor.snapshotBytes() + MARGIN_BYTES;
         if (needed > survivor.roomBytes()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "disk-space-missing",
-                            "%s: the backup copy needs %d MiB, but its disk has %d MiB free",
-                            survivor.node(),
-                            needed >> 20,
-                            survivor.roomBytes() >> 20),
+                    KubernetesError.NO_SPACE_FOR_BACKUP.with(survivor.node(), needed >> 20, survivor.roomBytes() >> 20),
                     "free disk space in its K3s data directory");
         }
     }

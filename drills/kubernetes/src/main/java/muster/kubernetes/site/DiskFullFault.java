@@ -3,10 +3,10 @@ package muster.kubernetes.site;
 import java.util.List;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Builds the scripts that fill the disk of a K3s server's database. Only supported if the database has a file
@@ -46,7 +46,7 @@ final class DiskFullFault {
                 ShellCommand.resource(NodeScripts.class, SCRIPT).with(arguments("check", server)));
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("disk-check-failed", "%s", result.describe()),
+                    KubernetesError.DISK_CHECK_FAILED.with(result.describe()),
                     "fill etcd's quota instead: muster run etcd-quota-full --site NAME");
         }
     }

@@ -9,7 +9,7 @@ public interface FaultPolicy {
      *
      * @param node the node on which it would be injected
      * @param fault the fault's id, as in a drill
-     * @throws muster.engine.history.UserException if it is not permitted
+     * @throws muster.engine.error.UserException if it is not permitted
      */
     void require(String node, String fault);
 

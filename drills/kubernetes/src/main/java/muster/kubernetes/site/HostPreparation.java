@@ -11,8 +11,8 @@ public interface HostPreparation {
      *
      * @param site the site with the host
      * @param node the host, which may have no PostgreSQL server
-     * @throws muster.engine.history.UserException if the operator must correct something first
-     * @throws muster.engine.history.ClusterException if the host cannot be reached
+     * @throws muster.engine.error.UserException if the operator must correct something first
+     * @throws muster.engine.error.ClusterException if the host cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     void prepare(Site site, String node) throws InterruptedException;

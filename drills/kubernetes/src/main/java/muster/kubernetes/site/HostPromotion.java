@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Promotes a standby on a plain host. First, every other server confirms that it is down or a standby. From then on, a former primary does not start
@@ -58,7 +58,7 @@ final class HostPromotion implements Procedure {
         listener.begins(verb, member.name());
         Shell.Result result = session.run(member.node(), commands.apply(verb, member), limit);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
+            throw new ClusterException(KubernetesError.SCRIPT_FAILED.with(result.errorText()));
         }
         listener.done(result.describe());
         return result.describe();

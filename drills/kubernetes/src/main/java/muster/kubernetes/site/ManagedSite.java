@@ -7,12 +7,12 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ManagerRequest;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.postgres.PostgresManager;
 
 /**
@@ -72,10 +72,7 @@ public final class ManagedSite extends AbstractPodSite {
         }
         if (switchover.others().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-other-server",
-                            "%s: no other server can become primary",
-                            switchover.member().name()),
+                    KubernetesError.NO_OTHER_SERVER.with(switchover.member().name()),
                     "set target: primary in the drill");
         }
         return instance.switchover()
@@ -115,12 +112,8 @@ public final class ManagedSite extends AbstractPodSite {
 
     private UserException refused(Member member, String what) {
         return new UserException(
-                ErrorMessage.of(
-                        "managed-by-operator",
-                        "%s is managed by %s, which would interfere with %s",
-                        member.name(),
-                        instance.manager().title(),
-                        what),
+                KubernetesError.FAULT_CONFLICTS_WITH_OPERATOR.with(
+                        member.name(), instance.manager().title(), what),
                 Suggestion.of(
                         "muster run %s --site %s --statefulset %s",
                         instance.manager().drill().orElseThrow(), name(), pods()));

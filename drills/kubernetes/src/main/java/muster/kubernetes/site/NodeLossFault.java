@@ -3,14 +3,14 @@ package muster.kubernetes.site;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.cluster.FaultScripts;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Builds the scripts that stop or isolate the whole K3s server on which a PostgreSQL pod runs. The node is isolated
@@ -79,12 +79,7 @@ final class NodeLossFault {
     private SiteServer require(Member pod, List<Member> others, String fault) {
         if (access.throughApi()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "fault-blocks-recovery",
-                            "%s: %s blocks access to the node agent, so %s could not be recovered until then",
-                            pod.name(),
-                            fault,
-                            pod.node()),
+                    KubernetesError.FAULT_BLOCKS_AGENT.with(pod.name(), fault, pod.node()),
                     "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
         }
         SiteServer server = servers.stream()
@@ -104,11 +99,7 @@ final class NodeLossFault {
         }
         if (others.stream().allMatch(other -> other.node().equals(pod.node()))) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-other-server",
-                            "%s: every PostgreSQL server of its set is on %s: no standby would remain to promote",
-                            pod.name(),
-                            pod.node()),
+                    KubernetesError.ALL_PODS_ON_ONE_NODE.with(pod.name(), pod.node()),
                     Suggestion.of(
                             "spread them over the nodes: delete the standby's pod while %s is cordoned", pod.node()));
         }

@@ -2,11 +2,11 @@ package muster.kubernetes.site;
 
 import java.time.Duration;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /** Read-only checks that run on a node before a fault on it is planned. */
 final class NodePrecheck {
@@ -35,7 +35,7 @@ final class NodePrecheck {
                 Suggestion.of("name another server, one that runs, in its /etc/rancher/k3s/config.yaml");
             default -> Suggestion.of("muster doctor --site NAME");
         };
-        return new UserException(ErrorMessage.of("node-check-failed", "%s", result.describe()), remedy);
+        return new UserException(KubernetesError.NODE_CHECK_FAILED.with(result.describe()), remedy);
     }
 
     /**
@@ -48,8 +48,7 @@ final class NodePrecheck {
             return access.shell(node).run(command, LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UserException(
-                    ErrorMessage.of("cancelled", "cancelled before %s was checked", node), "start again", e);
+            throw new UserException(KubernetesError.CANCELLED.with(node), "start again", e);
         }
     }
 }

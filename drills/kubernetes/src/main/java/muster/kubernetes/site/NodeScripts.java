@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.cluster.GuardConfig;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.ClusterException;
 import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.ClusterException;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.EtcdRecovery;
 
 /**
@@ -132,12 +132,7 @@ final class NodeScripts {
         files.forEach((name, text) -> namesAndTexts.addAll(List.of(name, text)));
         Shell.Result result = shell.run(INSTALL.with(HOME, folder).with(namesAndTexts), LIMIT);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "scripts-not-written",
-                    "%s: cannot write Muster's scripts to %s: %s",
-                    node,
-                    HOME,
-                    result.describe()));
+            throw new ClusterException(KubernetesError.SCRIPTS_NOT_WRITTEN.with(node, HOME, result.describe()));
         }
     }
 

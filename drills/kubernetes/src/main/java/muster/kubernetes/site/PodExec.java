@@ -4,10 +4,10 @@ import com.google.errorprone.annotations.CompileTimeConstant;
 import java.time.Duration;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.pods.ServerPod;
 
@@ -32,7 +32,7 @@ public final class PodExec {
      * {@link muster.kubernetes.pods.PodReadiness#requireRoom} parses them.
      *
      * @throws UserException if the container cannot be entered, or if an unrecovered drill has locked it
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     public String survey(ServerPod pod) throws InterruptedException {
@@ -43,7 +43,7 @@ public final class PodExec {
      * Returns the password of the role {@code muster} from the container's environment. Never print or log it.
      *
      * @throws UserException if the container cannot be entered
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     public String password(ServerPod pod) throws InterruptedException {
@@ -54,7 +54,7 @@ public final class PodExec {
      * Finds the running pod with this name on a node. Needs no API server.
      *
      * @return its UID; empty if it does not run there
-     * @throws muster.engine.history.ClusterException if the node cannot be reached
+     * @throws muster.engine.error.ClusterException if the node cannot be reached
      * @throws InterruptedException if this thread is interrupted
      */
     public Optional<String> find(String node, PodSet set, String name) throws InterruptedException {
@@ -79,13 +79,7 @@ public final class PodExec {
         Shell.Result result = access.shell(pod.node()).run(command, LIMIT);
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "pod-unreachable",
-                            "cannot run commands in %s from %s: %s",
-                            pod.name(),
-                            pod.node(),
-                            result.describe()),
-                    next);
+                    KubernetesError.POD_UNREACHABLE.with(pod.name(), pod.node(), result.describe()), next);
         }
         return result.out();
     }

@@ -6,13 +6,13 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.pods.ServerPod;
 
 /**
@@ -87,8 +87,7 @@ final class PodFaults {
             case ResolvedAction.CancelWaiting _ -> injecting(member, "cancel-waiting");
             case ResolvedAction.Replace _ ->
                 throw new UserException(
-                        ErrorMessage.of(
-                                "postgres-has-no-members", "%s: only members of etcd can be replaced", member.name()),
+                        KubernetesError.POSTGRES_HAS_NO_MEMBERS.with(member.name()),
                         "use the action rebuild in the drill");
             case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw ServerSite.noDisk(member);

@@ -7,11 +7,11 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.QuorumRecoveryAction;
 import muster.kubernetes.recover.RecoverableServer;
 
@@ -93,12 +93,7 @@ final class QuorumLossFault {
         int servers = recoveryContext.servers().size();
         if (servers < 3 || servers % 2 == 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "too-few-servers",
-                            "%s has %d server%s with etcd; this drill needs three or another odd number",
-                            recoveryContext.site(),
-                            servers,
-                            servers == 1 ? "" : "s"),
+                    KubernetesError.TOO_FEW_SERVERS.with(recoveryContext.site(), servers),
                     "choose another drill: muster drills");
         }
         return new QuorumRecoveryAction(recoveryContext, server(spared), restores);

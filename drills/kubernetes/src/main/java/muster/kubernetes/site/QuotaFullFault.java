@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /** Builds the scripts that fill the space quota of etcd in a K3s cluster. */
 final class QuotaFullFault {
@@ -45,7 +45,7 @@ final class QuotaFullFault {
                 ShellCommand.resource(NodeScripts.class, SCRIPT).with(arguments("check", server)));
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("quota-check-failed", "%s", result.describe()),
+                    KubernetesError.QUOTA_CHECK_FAILED.with(result.describe()),
                     "install curl on every server, and for the drill give every server --etcd-arg=quota-backend-bytes=104857600 (100 MiB; K3s's own is 2 GiB)");
         }
     }

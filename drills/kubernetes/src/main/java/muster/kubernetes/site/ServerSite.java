@@ -10,12 +10,12 @@ import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,17 +193,12 @@ public final class ServerSite extends NodeSite {
         };
         if (endsKubelet && nodeAccess().throughApi()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "fault-blocks-recovery",
-                            "%s: %s stops the kubelet too, and with it access to the node agent, so the node could not be recovered until then",
-                            fault.member().name(),
-                            fault.id()),
+                    KubernetesError.FAULT_STOPS_KUBELET.with(fault.member().name(), fault.id()),
                     "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
         }
     }
 
     static UserException unsupported(String why) {
-        return new UserException(
-                ErrorMessage.of("fault-not-possible", "%s", why), "choose another drill: muster drills");
+        return new UserException(KubernetesError.FAULT_NOT_POSSIBLE.with(why), "choose another drill: muster drills");
     }
 }

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.script.MachineFacts;
 import muster.kubernetes.script.RemoteScript;
 
@@ -64,8 +64,7 @@ public final class SshAccess implements NodeAccess {
     public SshAccess(Path configuration, Path sockets, MachineCheck check) {
         if (!Files.isReadable(configuration)) {
             throw new UserException(
-                    ErrorMessage.of("file-unreadable", "%s cannot be read", configuration),
-                    "give --ssh a file as for: ssh -F FILE NODE");
+                    KubernetesError.FILE_UNREADABLE.with(configuration), "give --ssh a file as for: ssh -F FILE NODE");
         }
         this.configuration = configuration;
         this.sockets = folder(sockets);
@@ -80,10 +79,7 @@ public final class SshAccess implements NodeAccess {
             Files.createDirectories(wanted);
             return Files.setPosixFilePermissions(wanted, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("directory-not-created", "cannot create the directory %s: %s", wanted, e),
-                    "make it writable",
-                    e);
+            throw new UserException(KubernetesError.DIRECTORY_NOT_CREATED.with(wanted, e), "make it writable", e);
         }
     }
 
@@ -140,8 +136,7 @@ public final class SshAccess implements NodeAccess {
             // The shared connection may have been lost. Open a new one for the next attempt.
             machines.remove(node);
         }
-        throw new ClusterException(
-                ErrorMessage.of("ssh-tunnel-failed", "%s: ssh cannot open a tunnel to %s: %s", node, target, text));
+        throw new ClusterException(KubernetesError.SSH_TUNNEL_FAILED.with(node, target, text));
     }
 
     /** Closes the tunnels. The shared connections close automatically after a minute without use. */
@@ -171,9 +166,7 @@ public final class SshAccess implements NodeAccess {
         SshProgram.ProcessResult ended = SshProgram.run(ssh, remote.input(), deadline);
         Shell.Result result = remote.result(ended.out(), ended.err()).orElse(null);
         if (!ended.inTime()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "script-killed",
-                    "%s: the script was %s after %d ms: %s",
+            throw new ClusterException(KubernetesError.SSH_SCRIPT_TIMED_OUT.with(
                     node,
                     result == null ? "cancelled, and its node will kill it," : "killed",
                     deadline.toMillis(),
@@ -212,9 +205,7 @@ public final class SshAccess implements NodeAccess {
             return known;
         }
         if (!isHost(node)) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-node-name", "\"%s\" is not a valid node name", node),
-                    "muster site show NAME");
+            throw UserException.usage(KubernetesError.INVALID_NODE_NAME.with(node), "muster site show NAME");
         }
         synchronized (lock(node)) {
             MachineFacts other = machines.get(node);
@@ -251,11 +242,7 @@ public final class SshAccess implements NodeAccess {
         SshProgram.ProcessResult allowed = SshProgram.run(sudo, "", LOGIN);
         if (allowed.exit() != 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "ssh-without-root",
-                            "%s: ssh logs in as an ordinary user who cannot become root: %s",
-                            node,
-                            allowed.describe()),
+                    KubernetesError.SSH_WITHOUT_ROOT.with(node, allowed.describe()),
                     "log in as root, or allow sudo without a password there (NOPASSWD)");
         }
         return machine;
@@ -308,10 +295,7 @@ public final class SshAccess implements NodeAccess {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("no-free-port", "no free port on 127.0.0.1: %s", e.getMessage()),
-                    "muster doctor",
-                    e);
+            throw new UserException(KubernetesError.NO_FREE_PORT.with(e.getMessage()), "muster doctor", e);
         }
     }
 }

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.engine.command.ForeignText;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * An {@code ssh} process. It runs in its own session, so that signals from the terminal do not reach it and it
@@ -79,9 +79,7 @@ final class SshProgram {
             return program.end(input, deadline);
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("ssh-not-started", "cannot run ssh: %s", e.getMessage()),
-                    "install an OpenSSH client",
-                    e);
+                    KubernetesError.SSH_NOT_STARTED.with(e.getMessage()), "install an OpenSSH client", e);
         }
     }
 
@@ -135,11 +133,10 @@ final class SshProgram {
         try {
             return new String(stream.get(GRACE.toNanos(), TimeUnit.NANOSECONDS), StandardCharsets.UTF_8);
         } catch (TimeoutException e) {
-            throw new ClusterException(ErrorMessage.of("ssh-not-ended", "ssh ended and left its output open"), e);
+            throw new ClusterException(KubernetesError.SSH_NOT_ENDED.with(), e);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNull(e.getCause());
-            throw new ClusterException(
-                    ErrorMessage.of("ssh-not-started", "%s", String.valueOf(cause.getMessage())), cause);
+            throw new ClusterException(KubernetesError.SSH_IO_FAILED.with(String.valueOf(cause.getMessage())), cause);
         }
     }
 

@@ -1,10 +1,10 @@
 package muster.kubernetes.ssh;
 
 import java.nio.file.Path;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Converts a failure of {@code ssh} to an exception, based on OpenSSH's messages. Distinguishes problems that the
@@ -19,29 +19,25 @@ final class SshRefusal {
         Suggestion byHand = Suggestion.of("ssh -F %s %s true", configuration, node);
         if (text.contains("REMOTE HOST IDENTIFICATION HAS CHANGED")) {
             return new UserException(
-                    ErrorMessage.of(
-                            "ssh-host-key-changed", "%s: its SSH host key differs from the one in known_hosts", node),
+                    KubernetesError.SSH_HOST_KEY_CHANGED.with(node),
                     Suggestion.of(
                             "find out why it changed; then remove the old one with ssh-keygen -R, and: %s", byHand));
         }
         if (text.contains("Host key verification failed")) {
-            return new UserException(
-                    ErrorMessage.of("ssh-host-key-unknown", "%s: its SSH host key is not in known_hosts", node),
-                    byHand);
+            return new UserException(KubernetesError.SSH_HOST_KEY_UNKNOWN.with(node), byHand);
         }
         if (text.contains("Permission denied") || text.contains("Too many authentication failures")) {
-            return new UserException(
-                    ErrorMessage.of("ssh-denied", "%s: SSH access was denied: %s", node, text), byHand);
+            return new UserException(KubernetesError.SSH_DENIED.with(node, text), byHand);
         }
         if (text.contains("Could not resolve hostname")) {
             return new UserException(
-                    ErrorMessage.of("ssh-host-unresolved", "%s: ssh cannot resolve this host name", node),
+                    KubernetesError.SSH_HOST_UNRESOLVED.with(node),
                     Suggestion.of("name it in %s (Host %s, HostName …)", configuration, node));
         }
         if (text.contains("Bad configuration option") || text.contains("terminating, ")) {
-            return new UserException(ErrorMessage.of("ssh-failed", "%s: %s", configuration, text), byHand);
+            return new UserException(KubernetesError.SSH_FAILED.with(configuration, text), byHand);
         }
         String why = text.isEmpty() ? (ended.inTime() ? "the connection was lost" : "no answer in time") : text;
-        return new ClusterException(ErrorMessage.of("ssh-unreachable", "%s cannot be reached by ssh: %s", node, why));
+        return new ClusterException(KubernetesError.SSH_UNREACHABLE.with(node, why));
     }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.MachineIdentity;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * Checks that ssh reaches the machine that the cluster's API reports for a node. Two clusters may have nodes with
@@ -89,24 +89,14 @@ public final class ClusterMachineCheck implements MachineCheck {
     private UserException refusal(String node, MachineIdentity reached, MachineIdentity expected) {
         if (expected.equals(MachineIdentity.UNKNOWN)) {
             return new UserException(
-                    ErrorMessage.of(
-                            "machine-unknown",
-                            "cannot tell whether ssh %s reaches the node %s of context %s: the cluster never reported which machine it is. Nothing was changed.",
-                            node,
-                            node,
-                            kubeconfig.context()),
+                    KubernetesError.MACHINE_UNKNOWN.with(node, node, kubeconfig.context()),
                     Suggestion.of(
                             "kubectl --kubeconfig %s --context %s get node %s -o wide",
                             kubeconfig.file(), kubeconfig.context(), node));
         }
         return new UserException(
-                ErrorMessage.of(
-                        "another-machine",
-                        "ssh %s reaches another machine than the node %s of context %s: %s. Nothing was changed.",
-                        node,
-                        node,
-                        kubeconfig.context(),
-                        reached.describeDifference(expected)),
+                KubernetesError.ANOTHER_MACHINE.with(
+                        node, node, kubeconfig.context(), reached.describeDifference(expected)),
                 Suggestion.of("correct the entry Host %s in %s", node, ssh));
     }
 }

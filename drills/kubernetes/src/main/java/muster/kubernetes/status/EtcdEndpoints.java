@@ -10,9 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import muster.engine.history.ClusterException;
+import muster.engine.error.CodedException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.NodeAccess;
 
 /**
@@ -85,7 +84,7 @@ public final class EtcdEndpoints {
             URI tunnel = uri("127.0.0.1", access.forward(node.name(), CLIENT_PORT));
             routes.put(node.name(), tunnel);
             return tunnel;
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             // Use the direct address. The member's row in the status will then show the error.
             return direct;
         }

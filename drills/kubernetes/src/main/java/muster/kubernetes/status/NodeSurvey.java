@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Timers;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ public record NodeSurvey(
      * Queries one server.
      *
      * @throws ClusterException if it cannot be reached or its response is invalid
-     * @throws muster.engine.history.UserException if access is denied
+     * @throws muster.engine.error.UserException if access is denied
      * @throws InterruptedException if this thread is interrupted
      */
     public static NodeSurvey of(String node, Shell shell) throws InterruptedException {
@@ -82,8 +82,7 @@ public record NodeSurvey(
         });
         String data = reported.get("data");
         if (!result.ok() || data == null) {
-            throw new ClusterException(ErrorMessage.of(
-                    "settings-unreadable", "%s: its settings cannot be read: %s", node, result.describe()));
+            throw new ClusterException(KubernetesError.SETTINGS_UNREADABLE.with(node, result.describe()));
         }
         return new NodeSurvey(
                 Objects.requireNonNullElse(reported.get("unit"), "unknown"),
@@ -112,7 +111,7 @@ public record NodeSurvey(
         for (String name : List.of("server-ca.crt", "client.crt", "client.key")) {
             Shell.Result file = shell.run(ShellCommand.of("cat", folder + "/" + name), DEADLINE);
             if (!file.ok()) {
-                throw new ClusterException(ErrorMessage.of("node-unreadable", "%s: %s", node, file.describe()));
+                throw new ClusterException(KubernetesError.NODE_UNREADABLE.with(node, file.describe()));
             }
             files.add(file.out());
         }

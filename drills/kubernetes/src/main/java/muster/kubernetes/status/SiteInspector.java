@@ -11,8 +11,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.Kubeconfig;
@@ -158,7 +159,7 @@ public final class SiteInspector implements AutoCloseable {
             try {
                 certificates = each.getValue().certificates(each.getKey(), open.shell(each.getKey()));
                 return;
-            } catch (ClusterException | UserException e) {
+            } catch (CodedException e) {
                 closed.put(each.getKey(), String.valueOf(e.getMessage()));
             }
         }

@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ClusterFacts;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +57,7 @@ public record SiteSnapshot(
     public void requireWellFormed() {
         if (!wellFormed()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "site-unreadable",
-                            "%s. Nothing was changed.",
+                    KubernetesError.SITE_UNREADABLE.with(
                             Objects.requireNonNull(api).malformed().getFirst()),
                     "find out who wrote that field, and correct it with kubectl");
         }

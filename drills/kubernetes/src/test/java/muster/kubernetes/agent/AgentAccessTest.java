@@ -1,5 +1,6 @@
 package muster.kubernetes.agent;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,10 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +88,9 @@ final class AgentAccessTest {
                         "{\"phase\":\"Pending\",\"containerStatuses\":[{\"state\":{\"waiting\":{\"reason\":\"ImagePullBackOff\"}}}]}"));
         assertThatThrownBy(() -> access.shell("n1").run(ShellCommand.script("true"), Duration.ofSeconds(5)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("n1: its node agent does not run: ImagePullBackOff");
+                .satisfies(error(KubernetesError.AGENT_NOT_RUNNING)
+                        .with("node", "n1")
+                        .containing("reason", "ImagePullBackOff"));
     }
 
     @Test
@@ -107,7 +111,9 @@ final class AgentAccessTest {
                 "{\"kind\":\"Status\",\"message\":\"error dialing backend: no route to host\",\"code\":500}");
         assertThatThrownBy(() -> access.shell("n1").run(ShellCommand.script("true"), Duration.ofSeconds(5)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageStartingWith("n1 cannot be reached through its node agent: ")
-                .hasMessageContaining("HTTP 500: its kubelet refuses access");
+                .satisfies(error(KubernetesError.AGENT_REQUEST_FAILED)
+                        .with("node", "n1")
+                        .with("status", 500)
+                        .containing("reason", "its kubelet refuses access"));
     }
 }

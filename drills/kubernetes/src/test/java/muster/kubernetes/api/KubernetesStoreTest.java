@@ -1,5 +1,6 @@
 package muster.kubernetes.api;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,14 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,7 +126,7 @@ final class KubernetesStoreTest {
                 .isInstanceOf(StatusSample.ConnectionRefused.class);
         assertThatThrownBy(() -> store.readBack("run-1", Duration.ofMillis(300)))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("no API server served the read-back: n1: connection refused");
+                .satisfies(error(KubernetesError.ALL_API_SERVERS_FAILED).with("errors", "n1: connection refused"));
     }
 
     @Test
@@ -151,7 +153,7 @@ final class KubernetesStoreTest {
         api.says(ALL, 403, "{\"message\":\"configmaps is forbidden\"}");
         assertThatThrownBy(() -> store.prepare("run-1", LIMIT))
                 .isInstanceOf(UserException.class)
-                .hasMessage("these credentials may not: configmaps is forbidden");
+                .satisfies(error(KubernetesError.REQUEST_FORBIDDEN).with("reason", "configmaps is forbidden"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.kubernetes.doctor;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +109,8 @@ final class NodeCheckupTest {
     void invalidOutput_throwsClusterException() {
         assertThatThrownBy(() -> NodeCheckup.of("n1", (script, deadline) -> new Shell.Result(1, "", "no sh"), "/"))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("n1: cannot read its clock: no sh");
+                .satisfies(error(KubernetesError.CLOCK_UNREADABLE)
+                        .with("node", "n1")
+                        .with("reason", "no sh"));
     }
 }

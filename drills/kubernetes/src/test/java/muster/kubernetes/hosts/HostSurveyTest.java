@@ -1,5 +1,6 @@
 package muster.kubernetes.hosts;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Timers;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +168,7 @@ final class HostSurveyTest {
     void hostWithoutSystemd_throwsClusterException() {
         assertThatThrownBy(() -> HostSurvey.of("e1", (script, deadline) -> new Shell.Result(127, "", "no"), "etcd", 0))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining("e1: systemd does not report the state of etcd: no");
+                .satisfies(
+                        error(KubernetesError.SYSTEMD_SILENT).with("host", "e1").with("unit", "etcd"));
     }
 }

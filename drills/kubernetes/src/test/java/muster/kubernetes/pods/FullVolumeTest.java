@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineCheck;

@@ -1,13 +1,15 @@
 package muster.kubernetes.pods;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -80,14 +82,20 @@ class PodReadinessTest {
         assertThatThrownBy(() ->
                         PodReadiness.requireRoom("a-0", "used_bytes=%d\nfree_bytes=%d\n".formatted(used, enough - 1)))
                 .isInstanceOf(UserException.class)
-                .hasMessage("a-0: its volume has 455 MiB free, and copies of its 100 MiB of data may need 456 MiB");
+                .satisfies(error(KubernetesError.VOLUME_TOO_SMALL)
+                        .with("server", "a-0")
+                        .with("free", 455)
+                        .with("used", 100)
+                        .with("needed", 456));
     }
 
     @Test
     void unmeasurableVolume_isRefused() {
         assertThatThrownBy(() -> PodReadiness.requireRoom("a-0", "used_bytes=\nfree_bytes=12\n"))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("a-0: its volume cannot be measured: no used_bytes");
+                .satisfies(error(KubernetesError.DISK_SPACE_UNKNOWN)
+                        .with("server", "a-0")
+                        .with("field", "used_bytes"));
     }
 
     private static void refused(StatusSample standby, String why, String next) {

@@ -1,5 +1,6 @@
 package muster.kubernetes.pods;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,11 +8,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.postgres.ManagedCluster;
 import muster.kubernetes.postgres.ManagedPod;
 import org.junit.jupiter.api.AfterEach;
@@ -172,7 +174,7 @@ class PodSearchTest {
             assertThatThrownBy(() -> PodSet.of(wrong))
                     .as(wrong)
                     .isInstanceOf(UserException.class)
-                    .hasMessageContaining("\"" + wrong + "\"");
+                    .satisfies(error(KubernetesError.INVALID_STATEFULSET).with("value", wrong));
         }
     }
 

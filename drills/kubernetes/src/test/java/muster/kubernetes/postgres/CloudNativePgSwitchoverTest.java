@@ -1,16 +1,18 @@
 package muster.kubernetes.postgres;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,8 +87,11 @@ final class CloudNativePgSwitchoverTest {
         cluster("shop-1", "shop-3", "Switchover in progress");
         assertThatThrownBy(order::send)
                 .isInstanceOf(ClusterException.class)
-                .hasMessage(
-                        "db/shop changed since its primary was shop-1: Switchover in progress, current primary shop-1, target primary shop-3");
+                .satisfies(error(KubernetesError.SWITCHOVER_PRIMARY_CHANGED)
+                        .with("cluster", "db/shop")
+                        .with("former", "shop-1")
+                        .with("currentPrimary", "shop-1")
+                        .with("targetPrimary", "shop-3"));
         assertThat(patches()).isEmpty();
     }
 
@@ -94,7 +99,7 @@ final class CloudNativePgSwitchoverTest {
     void concurrentChange_cancelsTheSwitchover() {
         api.changes(STATUS, 409, "{\"message\":\"the object has been modified\"}");
         api.then(STATUS, () -> cluster("shop-1", "shop-3", "Switchover in progress"));
-        assertThatThrownBy(order::send).hasMessageContaining("changed since its primary was");
+        assertThatThrownBy(order::send).satisfies(error(KubernetesError.SWITCHOVER_PRIMARY_CHANGED));
         assertThat(patches()).hasSize(1);
     }
 
@@ -108,8 +113,16 @@ final class CloudNativePgSwitchoverTest {
                         UserException.class,
                         refusal -> assertThat(refusal.remedy())
                                 .contains("kubectl apply -k k8s-manifests/cnpg-switchover", "-n db"))
-                .hasMessageContaining("may not patch clusters/status of postgresql.cnpg.io in db");
+                .satisfies(error(KubernetesError.SWITCHOVER_FORBIDDEN)
+                        .with("verb", "patch")
+                        .with("resource", "clusters/status")
+                        .with("group", "postgresql.cnpg.io")
+                        .with("namespace", "db"));
         api.changes(STATUS, 403, "{\"message\":\"clusters.postgresql.cnpg.io is forbidden\"}");
-        assertThatThrownBy(order::send).hasMessageContainingAll("HTTP 403", "is forbidden", "rolebinding");
+        assertThatThrownBy(order::send)
+                .satisfies(error(KubernetesError.SWITCHOVER_REQUEST_FAILED)
+                        .with("status", 403)
+                        .containing("reason", "is forbidden")
+                        .containing("advice", "rolebinding"));
     }
 }

@@ -6,7 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import org.junit.jupiter.api.AfterEach;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,7 @@ class ServerDiscoveryTest {
     private final ShellOnlyAccess access = node -> (command, limit) -> {
         String text = (command.words().isEmpty() ? surveys : facts).get(node);
         if (text == null) {
-            throw new ClusterException(ErrorMessage.of("test", "%s cannot be reached by ssh", node));
+            throw new ClusterException(FakeError.FAILED.with("%s cannot be reached by ssh".formatted(node)));
         }
         return new Shell.Result(0, text, "");
     };

@@ -1,11 +1,13 @@
 package muster.kubernetes.recover;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Set;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +56,7 @@ class SurvivorSelectionTest {
         MemberReport serving = MemberReport.of("n1", "unit active\nwal yes\nterm 4\nindex 9\nserves yes\n" + ROOM);
         assertThatThrownBy(() -> survivor(serving, wiped("n2"), wiped("n3")))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("n1 answered a linearizable read");
+                .satisfies(error(KubernetesError.QUORUM_EXISTS).with("node", "n1"));
         assertThat(choose("n1", Set.of(), true, serving, wiped("n2"), wiped("n3"))
                         .node())
                 .isEqualTo("n1");
@@ -63,7 +65,7 @@ class SurvivorSelectionTest {
     @Test
     void memberWithUnknownLogPosition_requiresExplicitChoice() {
         assertThatThrownBy(() -> survivor(answering("n1", 4, 900, 700), silent("n2"), wiped("n3")))
-                .hasMessageContaining("cannot read the last raft index of n2");
+                .satisfies(error(KubernetesError.NEWEST_SERVER_UNKNOWN).containing("servers", "n2"));
         assertThat(choose("n1", Set.of(), false, answering("n1", 4, 900, 700), silent("n2"), wiped("n3"))
                         .node())
                 .isEqualTo("n1");
@@ -73,7 +75,7 @@ class SurvivorSelectionTest {
     void unreachableMember_mustBeDeclaredLost() {
         MemberReport away = MemberReport.closed("n3", "no route to host");
         assertThatThrownBy(() -> survivor(answering("n1", 4, 900, 700), wiped("n2"), away))
-                .hasMessageContaining("n3 may still run");
+                .satisfies(error(KubernetesError.LOST_SERVER_MAY_RUN).with("node", "n3"));
         assertThat(choose(null, Set.of("n3"), false, answering("n1", 4, 900, 700), wiped("n2"), away)
                         .node())
                 .isEqualTo("n1");
@@ -82,25 +84,27 @@ class SurvivorSelectionTest {
     @Test
     void survivorWithResetFlag_isRefused() {
         MemberReport flagged = MemberReport.of("n1", "unit inactive\nwal yes\nflag yes\nterm 4\nindex 9\n" + ROOM);
-        assertThatThrownBy(() -> survivor(flagged, wiped("n2"), wiped("n3"))).hasMessageContaining("reset-flag");
+        assertThatThrownBy(() -> survivor(flagged, wiped("n2"), wiped("n3")))
+                .satisfies(error(KubernetesError.SERVER_ALREADY_RESET));
     }
 
     @Test
     void survivorWithoutDiskSpace_isRefused() {
         MemberReport full =
                 MemberReport.of("n1", "unit active\nwal yes\ndatabase 500000000\nterm 4\nindex 9\nroom 400000000\n");
-        assertThatThrownBy(() -> survivor(full, wiped("n2"), wiped("n3"))).hasMessageContaining("MiB free");
+        assertThatThrownBy(() -> survivor(full, wiped("n2"), wiped("n3")))
+                .satisfies(error(KubernetesError.NO_SPACE_FOR_BACKUP));
     }
 
     @Test
     void clusterWithoutAnyData_isRefused() {
         assertThatThrownBy(() -> survivor(wiped("n1"), wiped("n2"), wiped("n3")))
-                .hasMessageContaining("no server can be recovered");
+                .satisfies(error(KubernetesError.NO_ETCD_DATA));
     }
 
     @Test
     void unknownServer_isRefused() {
         assertThatThrownBy(() -> choose("n9", Set.of(), false, answering("n1", 4, 900, 700)))
-                .hasMessageContaining("n9 is not a server with etcd");
+                .satisfies(error(KubernetesError.UNKNOWN_SERVER).with("server", "n9"));
     }
 }

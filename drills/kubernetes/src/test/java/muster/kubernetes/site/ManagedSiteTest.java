@@ -1,5 +1,6 @@
 package muster.kubernetes.site;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,12 +12,13 @@ import java.util.List;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.postgres.ManagedPod;
 import muster.kubernetes.postgres.PostgresManager;
@@ -107,7 +109,9 @@ class ManagedSiteTest {
                         UserException.class,
                         refusal -> assertThat(refusal.remedy())
                                 .isEqualTo("muster run cnpg-switchover --site home --statefulset db/pg"))
-                .hasMessageContaining("pg-1 is managed by CloudNativePG");
+                .satisfies(error(KubernetesError.FAULT_CONFLICTS_WITH_OPERATOR)
+                        .with("member", "pg-1")
+                        .with("operator", "CloudNativePG"));
     }
 
     @Test

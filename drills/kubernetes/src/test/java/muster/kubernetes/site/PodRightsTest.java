@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.ManifestFiles;
 import muster.kubernetes.ssh.SshAccess;

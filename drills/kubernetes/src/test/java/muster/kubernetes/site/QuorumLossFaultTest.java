@@ -1,5 +1,6 @@
 package muster.kubernetes.site;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,9 +13,10 @@ import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.Test;
 
 /** Tests on which sites disk loss and quorum recovery are allowed, and which scripts they run. */
@@ -76,7 +78,9 @@ class QuorumLossFaultTest {
             assertThatThrownBy(() -> site.procedure(
                             new ResolvedAction.Recover(site.members().getLast())))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("home has %d server".formatted(size))
+                    .satisfies(error(KubernetesError.TOO_FEW_SERVERS)
+                            .with("site", "home")
+                            .with("count", size))
                     .hasFieldOrPropertyWithValue("code", "too-few-servers");
         }
         ServerSite five = site(5);
@@ -90,7 +94,9 @@ class QuorumLossFaultTest {
         assertThatThrownBy(() ->
                         site.scripts(new ResolvedFault.LoseDisk(site.members().getFirst())))
                 .isInstanceOf(UserException.class)
-                .hasMessageStartingWith("n1: lose-disk stops the kubelet too");
+                .satisfies(error(KubernetesError.FAULT_STOPS_KUBELET)
+                        .with("member", "n1")
+                        .with("fault", "lose-disk"));
     }
 
     @Test
@@ -98,7 +104,8 @@ class QuorumLossFaultTest {
         FaultPolicy others = (node, fault) -> {
             if (node.equals("n3")) {
                 throw new UserException(
-                        ErrorMessage.of("test", "%s may not be broken by %s", node, fault), "muster site allow");
+                        FakeError.FAILED.with("%s may not be broken by %s".formatted(node, fault)),
+                        "muster site allow");
             }
         };
         ServerSite site = site(3, false, others);

@@ -1,10 +1,12 @@
 package muster.kubernetes.ssh;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the errors of OpenSSH are classified: as errors of the user or of the cluster. */
@@ -52,7 +54,11 @@ final class SshRefusalTest {
     void unreachableNode_givesClusterException() {
         assertThat(refusal("ssh: connect to host 10.0.0.2 port 22: Connection timed out\n"))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("n2 cannot be reached by ssh: ssh: connect to host 10.0.0.2 port 22: Connection timed out");
-        assertThat(refusal("")).isInstanceOf(ClusterException.class).hasMessageContaining("connection was lost");
+                .satisfies(error(KubernetesError.SSH_UNREACHABLE)
+                        .with("node", "n2")
+                        .containing("reason", "port 22: Connection timed out"));
+        assertThat(refusal(""))
+                .isInstanceOf(ClusterException.class)
+                .satisfies(error(KubernetesError.SSH_UNREACHABLE).containing("reason", "connection was lost"));
     }
 }

@@ -1,5 +1,6 @@
 package muster.kubernetes.status;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,10 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineIdentity;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,8 @@ final class ClusterMachineCheckTest {
     void otherMachine_isRefusedWithBothIds() {
         assertThatThrownBy(() -> check().require("n1", new MachineIdentity("m-2", "b-2"), DAYS))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("machine id m-2, expected m-1")
+                .satisfies(
+                        error(KubernetesError.ANOTHER_MACHINE).containing("difference", "machine id m-2, expected m-1"))
                 .satisfies(error ->
                         assertThat(((UserException) error).remedy()).contains("Host n1", "/home/me/ssh config"));
     }
@@ -74,7 +77,8 @@ final class ClusterMachineCheckTest {
     void cloneWithSameMachineId_isRefused() {
         assertThatThrownBy(() -> check().require("n1", new MachineIdentity("m-1", "b-2"), DAYS))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("boot id b-2, expected b-1");
+                .satisfies(
+                        error(KubernetesError.ANOTHER_MACHINE).containing("difference", "boot id b-2, expected b-1"));
     }
 
     @Test

@@ -3,10 +3,10 @@ package muster.lab.k3s;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.lab.Lab;
+import muster.lab.LabError;
 import muster.lab.LabProcess;
 
 /** Waits until the started machines form a cluster: every server is accessible, ready, and an etcd voter. */
@@ -72,12 +72,7 @@ final class ClusterReadiness {
             String console = Lab.lastLine(folder.console(server.name()));
             if (System.nanoTime() > giveUp || console.startsWith(server.name() + " is off")) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "server-unreachable",
-                                "%s is unreachable: %s; its console shows: %s",
-                                server.name(),
-                                result.describe(),
-                                console),
+                        LabError.SERVER_UNREACHABLE.with(server.name(), result.describe(), console),
                         "check whether the machine is overloaded or its disk is full, then repeat this command");
             }
             Thread.sleep(PAUSE);
@@ -123,12 +118,7 @@ final class ClusterReadiness {
                         ASK)
                 .describe();
         return new UserException(
-                ErrorMessage.of(
-                        "lab-not-started",
-                        "K3s %s; the last message of %s: %s",
-                        what,
-                        server.name(),
-                        text.isEmpty() ? "nothing" : text),
+                LabError.K3S_NOT_READY.with(what, server.name(), text.isEmpty() ? "nothing" : text),
                 "check that the k3s program fits this machine's architecture, and that memory is free");
     }
 
@@ -145,7 +135,7 @@ final class ClusterReadiness {
     private String require(K3sServer server, String script) throws InterruptedException {
         LabProcess.Result result = access.run(server, script, ASK);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("lab-not-started", "%s: %s", server.name(), result.describe()));
+            throw new ClusterException(LabError.SERVER_CHECK_FAILED.with(server.name(), result.describe()));
         }
         return result.shell().out();
     }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.lab.LabError;
 
 /** Checks whether this machine has enough free disk space for a cluster. */
 final class DiskSpaceCheck {
@@ -45,12 +45,8 @@ final class DiskSpaceCheck {
             long free = Files.getFileStore(there).getUsableSpace();
             if (free < bytes) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "disk-space-missing",
-                                "the disk of %s has %.1f GiB free, but %.1f GiB are needed",
-                                place,
-                                (double) free / GIB,
-                                (double) bytes / GIB),
+                        LabError.DISK_SPACE_MISSING.with(
+                                place, "%.1f".formatted((double) free / GIB), "%.1f".formatted((double) bytes / GIB)),
                         remedy);
             }
         } catch (IOException e) {
@@ -67,8 +63,7 @@ final class DiskSpaceCheck {
         try {
             return Files.size(file);
         } catch (IOException e) {
-            throw new UserException(
-                    ErrorMessage.of("file-unreadable", "%s cannot be read: %s", file, e), "name another file", e);
+            throw new UserException(LabError.FILE_UNREADABLE.with(file, e), "name another file", e);
         }
     }
 }

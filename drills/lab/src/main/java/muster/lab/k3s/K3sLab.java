@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
-import muster.engine.history.UserException;
+import muster.lab.LabError;
 import muster.lab.LabLock;
 import muster.lab.LabProcess;
 import muster.lab.ProcessTable;
@@ -65,11 +65,8 @@ public final class K3sLab {
                 K3sLab lab = running.get();
                 if (lab.facts.servers().size() != spec.servers()) {
                     throw new UserException(
-                            ErrorMessage.of(
-                                    "lab-has-another-shape",
-                                    "a lab with %s is up, not one with %s",
-                                    lab.facts.describe(),
-                                    K3sFacts.describe(spec.servers())),
+                            LabError.LAB_HAS_ANOTHER_SHAPE.with(
+                                    lab.facts.describe(), K3sFacts.describe(spec.servers())),
                             Suggestion.of("muster lab down && %s", K3sLabSpec.command(spec.servers())));
                 }
                 return new Started(lab, true);
@@ -132,8 +129,7 @@ public final class K3sLab {
             return facts.first().alive() ? Optional.of(new K3sLab(folder, facts)) : Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-unreadable", "the lab's description %s cannot be read: %s", file, e.getMessage()),
+                    LabError.DESCRIPTION_UNREADABLE.with(file, e.getMessage()),
                     Suggestion.of("if no lab is up, delete it: rm %s", file),
                     e);
         }
@@ -201,7 +197,7 @@ public final class K3sLab {
     public List<String> enterCommand(String server) {
         if (facts.servers().stream().noneMatch(each -> each.name().equals(server))) {
             throw UserException.usage(
-                    ErrorMessage.of("unknown-server", "the lab has no server %s", server),
+                    LabError.UNKNOWN_SERVER.with(server),
                     Suggestion.of(
                             "it has %s",
                             Suggestion.list(facts.servers().stream()
@@ -220,11 +216,7 @@ public final class K3sLab {
 
     private static void requireRoot(ShellCommand command) {
         if (Requirements.ordinaryUser()) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "root-needed",
-                            "a lab of K3s servers needs root, because the servers mount file systems and use devices"),
-                    Suggestion.of("sudo %s", command));
+            throw new UserException(LabError.ROOT_NEEDED.with(), Suggestion.of("sudo %s", command));
         }
     }
 
@@ -241,8 +233,7 @@ public final class K3sLab {
                 LabProcess.Result swept = LabProcess.run(
                         List.of("sh", "-c", K3sFolder.resource("cleanup-cgroups.sh"), "sweep", link), SWEEP_LIMIT);
                 if (!swept.ok()) {
-                    throw new ClusterException(ErrorMessage.of(
-                            "lab-not-deleted", "the lab was not removed completely: %s", swept.describe()));
+                    throw new ClusterException(LabError.LAB_NOT_DELETED.with(swept.describe()));
                 }
             }
             folder.lab().delete();

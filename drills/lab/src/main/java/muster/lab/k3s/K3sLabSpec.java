@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.lab.LabError;
 import muster.lab.Requirements;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +47,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
 
     private static void requireServers(int servers) {
         if (servers != 1 && servers != 3) {
-            throw UserException.usage(
-                    ErrorMessage.of("number-out-of-range", "--k3s %d: a lab has 1 or 3 servers of K3s", servers),
-                    Suggestion.of("%s", command(3)));
+            throw UserException.usage(LabError.INVALID_K3S_COUNT.with(servers), Suggestion.of("%s", command(3)));
         }
     }
 
@@ -60,7 +58,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
                 .filter(K3sLabSpec::isProgram)
                 .findFirst()
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of("program-missing", "there is no k3s program on this machine"),
+                        LabError.K3S_MISSING.with(),
                         Suggestion.of(
                                 "download it as https://docs.k3s.io/installation/airgap says, then: %s --k3s-program FILE",
                                 command(3))));
@@ -70,13 +68,11 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
         Path absolute = program.toAbsolutePath().normalize();
         if (!Files.exists(absolute)) {
             throw new UserException(
-                    ErrorMessage.of("no-such-file", "--k3s-program: there is no file %s", absolute),
-                    "download it as https://docs.k3s.io/installation/airgap says");
+                    LabError.NO_K3S_FILE.with(absolute), "download it as https://docs.k3s.io/installation/airgap says");
         }
         if (!isProgram(absolute)) {
             throw new UserException(
-                    ErrorMessage.of("not-executable", "--k3s-program: %s is not an executable file", absolute),
-                    "use the path of the k3s program, then: chmod +x FILE");
+                    LabError.NOT_EXECUTABLE.with(absolute), "use the path of the k3s program, then: chmod +x FILE");
         }
         return absolute;
     }
@@ -90,9 +86,7 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
             return List.of();
         }
         if (!Files.isDirectory(folder)) {
-            throw new UserException(
-                    ErrorMessage.of("no-such-file", "--k3s-images: there is no folder %s", folder),
-                    "use the folder with K3s's image archive");
+            throw new UserException(LabError.NO_IMAGES_FOLDER.with(folder), "use the folder with K3s's image archive");
         }
         try (Stream<Path> files = Files.list(folder.toAbsolutePath())) {
             List<Path> found = files.filter(file -> file.toString().matches(".*\\.tar(\\.gz|\\.zst)?"))
@@ -100,18 +94,13 @@ public record K3sLabSpec(int servers, Path program, List<Path> images) {
                     .toList();
             if (found.isEmpty()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "no-images",
-                                "--k3s-images: %s contains no image archive (.tar, .tar.gz, .tar.zst)",
-                                folder),
+                        LabError.NO_IMAGES.with(folder),
                         "download k3s-airgap-images-amd64.tar.zst from the release of your k3s program");
             }
             return found;
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of("file-unreadable", "--k3s-images: %s cannot be read: %s", folder, e),
-                    "use the folder with K3s's image archive",
-                    e);
+                    LabError.IMAGES_UNREADABLE.with(folder, e), "use the folder with K3s's image archive", e);
         }
     }
 }

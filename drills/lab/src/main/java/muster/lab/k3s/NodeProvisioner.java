@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.lab.LabError;
 import muster.lab.LabProcess;
 
 /** Creates the files that the servers need at their first start: the program, systemd units, settings and keys. */
@@ -162,8 +162,7 @@ final class NodeProvisioner {
                 List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "muster-lab", "-f", key.toString()),
                 KEY_LIMIT);
         if (!made.ok()) {
-            throw new ClusterException(
-                    ErrorMessage.of("key-not-created", "ssh-keygen cannot create a key: %s", made.describe()));
+            throw new ClusterException(LabError.KEY_NOT_CREATED.with(made.describe()));
         }
     }
 }

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.lab.InitProcess;
 import muster.lab.Lab;
 import muster.lab.LabBootstrap;
+import muster.lab.LabError;
 import muster.lab.LabProcess;
 
 /**
@@ -78,7 +78,7 @@ final class NspawnMachines {
                 }
             }
         } catch (IOException e) {
-            throw new ClusterException(ErrorMessage.of("lab-unreadable", "the lab's init process cannot be read"), e);
+            throw new ClusterException(LabError.INIT_PROCESS_UNREADABLE.with(), e);
         }
     }
 
@@ -96,7 +96,7 @@ final class NspawnMachines {
 
     private static UserException failed(String why) {
         return new UserException(
-                ErrorMessage.of("lab-not-started", "the K3s servers were not started: %s", why),
+                LabError.MACHINES_NOT_STARTED.with(why),
                 why.startsWith("debootstrap")
                         ? "check whether this machine reaches deb.debian.org, then repeat this command"
                         : "correct that, then repeat this command");

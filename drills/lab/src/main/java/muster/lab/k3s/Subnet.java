@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.lab.LabError;
 
 /**
  * The network of one cluster: 256 addresses from the range that RFC 2544 reserves for tests of network devices.
@@ -39,11 +39,7 @@ record Subnet(int third, String tag) {
                 .filter(subnet -> taken.stream().noneMatch(address -> address.startsWith(subnet.prefix() + ".")))
                 .findFirst()
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "no-free-network",
-                                "this machine has addresses in every network from 198.18.%d.0 to 198.18.%d.0",
-                                FIRST,
-                                LAST),
+                        LabError.NO_FREE_NETWORK.with(FIRST, LAST),
                         "stop another cluster on this machine: ip -brief address"));
     }
 

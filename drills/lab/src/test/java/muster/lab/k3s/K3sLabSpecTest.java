@@ -1,5 +1,6 @@
 package muster.lab.k3s;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.lab.LabError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +44,7 @@ final class K3sLabSpecTest {
     @Test
     void images_areTakenOnlyFromArchives() throws IOException {
         Path images = Files.createDirectory(folder.resolve("images"));
-        assertThatThrownBy(() -> K3sLabSpec.of(1, program, images)).hasMessageContaining("contains no image archive");
+        assertThatThrownBy(() -> K3sLabSpec.of(1, program, images)).satisfies(error(LabError.NO_IMAGES));
         Files.writeString(images.resolve("README"), "");
         Path zstd = Files.writeString(images.resolve("k3s-airgap-images-amd64.tar.zst"), "");
         Path plain = Files.writeString(images.resolve("postgres.tar"), "");

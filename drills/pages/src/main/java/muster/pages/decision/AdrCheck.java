@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.markup.Markdown;

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.engine.report.comparison.JudgedRun;
+import muster.pages.error.PageError;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
@@ -76,11 +76,8 @@ public record AdrFolder(Path path, Path runs) {
                         .equals(basis.runs().stream().map(JudgedRun::run).toList());
         if (same.isPresent() && !same.get().status().equals("proposed") && !sameRuns) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "already-decided",
-                            "%s has already decided this: %s",
-                            same.get().path().getFileName(),
-                            same.get().title()),
+                    PageError.ALREADY_DECIDED.with(
+                            same.get().path().getFileName(), same.get().title()),
                     Suggestion.of(
                             "%s --supersedes %d", basis.command(), same.get().number()));
         }
@@ -156,8 +153,7 @@ public record AdrFolder(Path path, Path runs) {
                 .filter(record -> record.number() == number)
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of("unknown-record", "there is no record %04d in %s", number, path),
-                        Suggestion.of("ls %s", path)));
+                        PageError.UNKNOWN_RECORD.with("%04d".formatted(number), path), Suggestion.of("ls %s", path)));
     }
 
     private Path next(List<AdrFile> records, String title) {

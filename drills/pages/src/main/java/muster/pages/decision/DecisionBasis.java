@@ -3,13 +3,13 @@ package muster.pages.decision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
+import muster.engine.error.UserException;
 import muster.engine.history.RunFacts;
-import muster.engine.history.UserException;
 import muster.engine.report.comparison.JudgedRun;
+import muster.pages.error.PageError;
 
 /**
  * What a decision is based on: the runs that measured its options.
@@ -102,7 +102,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
     private static void requireDecided(DecidingRun run) {
         if (run.judged().findings().exit() > LAST_DECIDED_EXIT) {
             throw UserException.usage(
-                    ErrorMessage.of("run-undecided", "%s is undecided, so no decision can be based on it", run.name()),
+                    PageError.RUN_UNDECIDED.with(run.name()),
                     Suggestion.of("muster run %s", run.facts().drill()));
         }
     }
@@ -114,19 +114,14 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
                 .distinct()
                 .toList();
         if (sites.size() > 1) {
-            throw UserException.usage(
-                    ErrorMessage.of(
-                            "runs-of-two-sites", "these runs are about two sites: %s", String.join(", ", sites)),
-                    "muster runs list");
+            throw UserException.usage(PageError.RUNS_OF_TWO_SITES.with(String.join(", ", sites)), "muster runs list");
         }
         return sites.isEmpty() ? LAB : sites.getFirst();
     }
 
     private static UserException different(List<DecidingRun> runs) {
         return UserException.usage(
-                ErrorMessage.of(
-                        "runs-of-different-decisions",
-                        "these runs do not measure the options of one decision: %s",
+                PageError.RUNS_OF_DIFFERENT_DECISIONS.with(
                         runs.stream().map(run -> run.facts().drill()).distinct().collect(Collectors.joining(", "))),
                 Suggestion.of("muster drills show %s", runs.getFirst().facts().drill()));
     }
@@ -136,14 +131,9 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
                 .filter(option -> !option.equals(measured))
                 .findFirst()
                 .map(other -> UserException.usage(
-                        ErrorMessage.of(
-                                "one-option-measured",
-                                "only one option is measured: %s. Measure %s too, and name both runs",
-                                measured.name(),
-                                other.name()),
+                        PageError.ONE_OPTION_MEASURED.with(measured.name(), other.name()),
                         MeasuredOption.command(other, facts.drill(), facts.site())))
                 .orElseGet(() -> UserException.usage(
-                        ErrorMessage.of("run-without-decision", "%s names no decision with options", facts.drill()),
-                        "muster adr postgres-durability"));
+                        PageError.RUN_WITHOUT_DECISION.with(facts.drill()), "muster adr postgres-durability"));
     }
 }

@@ -3,10 +3,10 @@ package muster.pages.decision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
 import muster.engine.drill.DecisionOption;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.pages.decision.OptionFigure.Kind;
+import muster.pages.error.PageError;
 
 /** Chooses an option by its figures, or by its name. */
 final class OptionChoice {
@@ -48,9 +48,7 @@ final class OptionChoice {
                 .filter(option -> option.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        ErrorMessage.of(
-                                "unknown-option",
-                                "no measured option is called \"%s\". Measured: %s",
+                        PageError.UNKNOWN_OPTION.with(
                                 name,
                                 String.join(
                                         "; ",

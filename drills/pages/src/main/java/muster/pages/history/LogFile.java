@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.pages.error.PageError;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
@@ -70,7 +70,7 @@ public final class LogFile {
         String old = Files.readString(file, StandardCharsets.UTF_8);
         if (!MarkedText.GENERATED.isIn(old)) {
             throw new UserException(
-                    ErrorMessage.of("foreign-file", "%s no longer has a generated section; it was not changed", file),
+                    PageError.FOREIGN_FILE.with(file),
                     "put the lines \"<!-- muster: begin -->\" and \"<!-- muster: end -->\" where that part belongs");
         }
         return MarkedText.GENERATED.replace(old, marker -> text);

@@ -2,7 +2,7 @@ package muster.pages.markup;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Heading;

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /**
  * Writes a page to disk. It replaces files atomically, so that readers never see an incomplete one. Invisible characters are made visible.

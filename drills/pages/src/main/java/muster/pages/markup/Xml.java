@@ -1,6 +1,6 @@
 package muster.pages.markup;
 
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /** Escapes text for XML 1.0 and HTML, for use between tags and in quoted attributes. */
 public final class Xml {

@@ -9,14 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
+import muster.engine.error.UserException;
 import muster.engine.history.Evidence;
-import muster.engine.history.ForeignText;
 import muster.engine.history.RunCopy;
 import muster.engine.history.RunFolder;
-import muster.engine.history.UserException;
 import muster.engine.report.Reporter;
 import muster.pages.SharedPage;
+import muster.pages.error.PageError;
 
 /**
  * Creates the report of a run with pseudonyms. It replaces the names in a copy of the evidence, and creates the report from that copy. The
@@ -62,10 +62,7 @@ public final class SharedReport {
         }
         if (!left.isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "page-contains-secret",
-                            "nothing was written: the page would still contain %s",
-                            String.join(", ", left)),
+                    PageError.PAGE_CONTAINS_SECRET.with(String.join(", ", left)),
                     "copy single figures from: muster report");
         }
         return page;

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.drill.DrillDecision;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

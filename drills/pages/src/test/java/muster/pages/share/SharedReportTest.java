@@ -1,5 +1,6 @@
 package muster.pages.share;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
+import muster.engine.error.UserException;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
@@ -22,8 +24,8 @@ import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RunCopy;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.engine.report.SampleEvidence;
+import muster.pages.error.PageError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,7 +115,7 @@ class SharedReportTest {
         RunFolder run = named(Map.of("n1", "192.0.2.2"));
         assertThatThrownBy(() -> share(run))
                 .isInstanceOf(UserException.class)
-                .hasMessage("nothing was written: the page would still contain 192.0.2.2");
+                .satisfies(error(PageError.PAGE_CONTAINS_SECRET).with("secrets", "192.0.2.2"));
     }
 
     private String share(RunFolder run) throws IOException {

@@ -1,8 +1,8 @@
 package muster.postgres.connection;
 
 import java.util.Map;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.postgres.error.PostgresError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +34,7 @@ public record PostgresAccess(
     public static PostgresAccess ofEnvironment(Map<String, String> environment) {
         String tls = environment.get("PGSSLMODE");
         if (tls != null && !ServerAddress.isMode(tls)) {
-            throw UserException.usage(
-                    ErrorMessage.of("invalid-sslmode", "PGSSLMODE: invalid value \"%s\"", tls),
-                    "PGSSLMODE=verify-full");
+            throw UserException.usage(PostgresError.INVALID_SSLMODE.with(tls), "PGSSLMODE=verify-full");
         }
         String account = System.getProperty("user.name");
         return new PostgresAccess(environment.getOrDefault("PGUSER", account), environment.get("PGPASSWORD"), tls);

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.LongStream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.postgres.error.PostgresError;
 
 /**
  * A hash table of numbers with linear probing (Knuth, The Art of Computer Programming, volume 3, section 6.4, algorithm L) in a temporary file. The
@@ -149,11 +149,7 @@ public final class DiskTable implements AutoCloseable {
         } catch (IOException e) {
             owner.close();
             throw new UserException(
-                    ErrorMessage.of(
-                            "temporary-file-not-written",
-                            "a temporary file in %s cannot be written: %s",
-                            System.getProperty("java.io.tmpdir"),
-                            e.getMessage()),
+                    PostgresError.TEMPORARY_FILE_NOT_WRITTEN.with(System.getProperty("java.io.tmpdir"), e.getMessage()),
                     "free disk space there, or use another folder: export TMPDIR=FOLDER",
                     e);
         }

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.CodedException;
 
 /**
  * Reports how much of a copy is done, as long as it is open. It measures the free space of the losing server's disk, so that it works for every
@@ -56,7 +55,7 @@ final class CopyWatch implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             // The copy is complete.
-        } catch (ClusterException | UserException | IllegalArgumentException e) {
+        } catch (CodedException | IllegalArgumentException e) {
             // If the server's machine cannot be reached, the copy itself fails and reports it.
         }
     }
@@ -72,7 +71,7 @@ final class CopyWatch implements AutoCloseable {
     private long size() throws InterruptedException {
         try {
             return node.room().needed();
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             // On plain hosts, only a running server reports its size.
             return 0;
         }

@@ -1,9 +1,9 @@
 package muster.postgres.reconcile;
 
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.ByteSize;
-import muster.engine.history.UserException;
+import muster.postgres.error.PostgresError;
 
 /**
  * The file system with the least free space of those that a server writes to.
@@ -31,13 +31,7 @@ public record DiskSpace(String server, String folder, long free) {
     void require() {
         if (free < LEAST) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "disk-full",
-                            "%s: the disk is full: %s has %s free, and at least %s are needed",
-                            server,
-                            folder,
-                            ByteSize.describe(free),
-                            ByteSize.describe(LEAST)),
+                    PostgresError.DISK_FULL.with(server, folder, ByteSize.describe(free), ByteSize.describe(LEAST)),
                     Suggestion.of("make room on %s", server));
         }
     }

@@ -7,7 +7,7 @@ import muster.engine.history.ByteSize;
  * Operations on the losing server's machine that turn the server into a standby of the winner. Each operation is idempotent and can be
  * repeated after an interruption. Each returns a one-line summary of what it did.
  *
- * <p>Each operation throws {@link muster.engine.history.ClusterException} if it fails, and {@link InterruptedException} if this thread is
+ * <p>Each operation throws {@link muster.engine.error.ClusterException} if it fails, and {@link InterruptedException} if this thread is
  * interrupted.
  */
 public interface LosingNode {

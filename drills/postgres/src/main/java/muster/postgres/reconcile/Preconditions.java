@@ -7,9 +7,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.postgres.error.PostgresError;
 import muster.postgres.reconcile.Precondition.State;
 import muster.postgres.wal.LastCheckpoint;
 import muster.postgres.wal.Lsn;
@@ -138,13 +138,7 @@ final class Preconditions {
         }
         if (Integer.parseInt(used) >= Integer.parseInt(most)) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-replication-slot",
-                            "%s has no replication slot for %s and cannot create one: %s of %s are used",
-                            winner,
-                            loser,
-                            used,
-                            most),
+                    PostgresError.NO_REPLICATION_SLOT.with(winner, loser, used, most),
                     Suggestion.of("on %s, drop an unused one: SELECT pg_drop_replication_slot('NAME')", winner));
         }
         checked.add(new Precondition(

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
+import muster.postgres.error.PostgresError;
 import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.Lsn;
 
@@ -177,7 +177,7 @@ public final class Reconciliation {
             node.reach();
         } catch (ClusterException e) {
             throw new UserException(
-                    ErrorMessage.of("nothing-changed", "%s; nothing was changed", e.getMessage()),
+                    PostgresError.NOTHING_CHANGED.with(e.getMessage()),
                     Suggestion.of(
                             "restore the network between %s and %s, then muster reconcile",
                             journal.begun().loser(), journal.begun().winner()),
@@ -185,11 +185,8 @@ public final class Reconciliation {
         }
         ServerPair pair = losingTo(splitBrain, journal.begun().winner());
         if (!pair.fork().equals(journal.begun().findings().fork())) {
-            throw new ClusterException(ErrorMessage.of(
-                    "another-split-brain",
-                    "the servers diverged at %s, but this reconciliation was started for %s",
-                    pair.fork(),
-                    journal.begun().findings().fork()));
+            throw new ClusterException(PostgresError.ANOTHER_SPLIT_BRAIN.with(
+                    pair.fork(), journal.begun().findings().fork()));
         }
         String text;
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
@@ -282,13 +279,7 @@ public final class Reconciliation {
             return result.finding();
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "salvage-not-tried",
-                            "the salvage %s cannot be tested: %s",
-                            report.folder(),
-                            e.getMessage()),
-                    "free disk space there",
-                    e);
+                    PostgresError.SALVAGE_NOT_TRIED.with(report.folder(), e.getMessage()), "free disk space there", e);
         }
     }
 
@@ -349,10 +340,8 @@ public final class Reconciliation {
     private static ServerPair losingTo(SplitBrain splitBrain, String winner) {
         ServerPair pair = splitBrain
                 .find()
-                .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "no-split-brain", "there are no two primaries to reconcile: %s", splitBrain.describe()),
-                        "muster status"));
+                .orElseThrow(() ->
+                        new UserException(PostgresError.NO_SPLIT_BRAIN.with(splitBrain.describe()), "muster status"));
         if (pair.here().name().equals(winner)) {
             return pair.from(pair.there().name());
         }
@@ -360,12 +349,8 @@ public final class Reconciliation {
             return pair;
         }
         throw UserException.usage(
-                ErrorMessage.of(
-                        "unknown-winner",
-                        "%s is not one of the two primaries, %s and %s",
-                        winner,
-                        pair.here().name(),
-                        pair.there().name()),
+                PostgresError.UNKNOWN_WINNER.with(
+                        winner, pair.here().name(), pair.there().name()),
                 Suggestion.of("muster reconcile --winner %s", pair.there().name()));
     }
 }

@@ -2,7 +2,7 @@ package muster.postgres.reconcile;
 
 import java.nio.file.Path;
 import java.util.List;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.postgres.connection.PostgresAccess;
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.postgres.error.PostgresError;
 import muster.postgres.wal.Commit;
 import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.RowOrigin;
@@ -156,8 +156,7 @@ final class RowReader {
             key.add(String.valueOf(text(answer, SYSTEM_COLUMNS + i)));
         }
         if (rows.put(List.copyOf(key), row(answer)) != null) {
-            throw new ClusterException(
-                    ErrorMessage.of("duplicate-key", "two rows of %s have the key %s", table.title(), key));
+            throw new ClusterException(PostgresError.DUPLICATE_KEY.with(table.title(), key));
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.postgres.error.PostgresError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,12 +69,12 @@ final class SalvageFolder {
             try {
                 if (!DurableFile.sumOf(path).equals(file.sha256())) {
                     throw new UserException(
-                            ErrorMessage.of("file-changed", "%s was changed after it was written", path),
+                            PostgresError.FILE_CHANGED.with(path),
                             "put it back, or delete the folder and repeat the salvage");
                 }
             } catch (IOException e) {
                 throw new UserException(
-                        ErrorMessage.of("file-unreadable", "%s cannot be read: %s", path, e),
+                        PostgresError.FILE_UNREADABLE.with(path, e),
                         "put it back, or delete the folder and repeat the salvage",
                         e);
             }
@@ -97,13 +97,7 @@ final class SalvageFolder {
             cause.addSuppressed(e);
         }
         return new UserException(
-                ErrorMessage.of(
-                        "salvage-not-written",
-                        "the losing server's data was not changed, because the salvage %s cannot be written: %s",
-                        folder,
-                        cause.getMessage()),
-                "free disk space there",
-                cause);
+                PostgresError.SALVAGE_NOT_WRITTEN.with(folder, cause.getMessage()), "free disk space there", cause);
     }
 
     /** Forces the entries of a folder to disk. */

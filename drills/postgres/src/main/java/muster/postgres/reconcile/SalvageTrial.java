@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
+import muster.engine.error.ClusterException;
 
 /**
  * Applies each {@code salvage.sql} to a throw-away copy of the winner's data before somebody applies it to the winner. Rows that are impossible

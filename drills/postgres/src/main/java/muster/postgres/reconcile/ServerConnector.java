@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.error.PostgresError;
 
 /**
  * Opens connections to one server.
@@ -147,11 +147,7 @@ record ServerConnector(Member server, PostgresConnections connections) {
         String text = "%s: %s".formatted(server.name(), PostgresOutcomes.describe(error));
         if (state.startsWith("28")) {
             return new UserException(
-                    ErrorMessage.of(
-                            "login-rejected",
-                            "%s rejects the login: %s",
-                            server.name(),
-                            PostgresOutcomes.describe(error)),
+                    PostgresError.LOGIN_REJECTED.with(server.name(), PostgresOutcomes.describe(error)),
                     PostgresOutcomes.remedy(
                             error,
                             "put the role's password into ~/.pgpass, and check that pg_hba.conf allows a superuser's replication connection"),
@@ -159,20 +155,17 @@ record ServerConnector(Member server, PostgresConnections connections) {
         }
         if (state.equals(LOCKED)) {
             return new UserException(
-                    ErrorMessage.of(
-                            "table-locked",
-                            "%s; a table is being vacuumed, indexed or altered there, or compared by another Muster",
-                            text),
+                    PostgresError.TABLE_LOCKED.with(text),
                     "wait until that has ended: SELECT pid, query FROM pg_stat_activity WHERE state = 'active'",
                     error);
         }
         if (state.equals("42501")) {
             return new UserException(
-                    ErrorMessage.of("server-unreachable", "%s", text),
+                    PostgresError.SERVER_UNREACHABLE.with(text),
                     "connect as a superuser: Muster reads the WAL and all rows",
                     error);
         }
-        return new ClusterException(ErrorMessage.of("server-unreachable", "%s", text), error);
+        return new ClusterException(PostgresError.SERVER_UNREACHABLE.with(text), error);
     }
 
     /** The driver decodes the path of an address like a form, so that a plus sign would become a space. */

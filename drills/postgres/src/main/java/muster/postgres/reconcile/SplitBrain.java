@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.error.PostgresError;
 import muster.postgres.wal.TimelineHistory;
 
 /** Finds the two primaries of a split brain by querying every server. */
@@ -96,20 +96,13 @@ public final class SplitBrain {
                 .toList();
         if (primaries.size() < 2) {
             if (!silent.isEmpty()) {
-                throw new ClusterException(ErrorMessage.of(
-                        "server-silent",
-                        "%s did not answer in time, and may be a second primary: whether there is a split brain is unknown",
-                        String.join(" and ", silent)));
+                throw new ClusterException(PostgresError.SERVER_SILENT.with(String.join(" and ", silent)));
             }
             return Optional.empty();
         }
         if (primaries.size() > 2) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "too-many-primaries",
-                            "%d servers are primaries: %s; Muster reconciles two at a time",
-                            primaries.size(),
-                            names(primaries)),
+                    PostgresError.TOO_MANY_PRIMARIES.with(primaries.size(), names(primaries)),
                     "stop all but two of them, then muster reconcile");
         }
         return Optional.of(pair(primaries.getFirst(), primaries.getLast()));
@@ -144,8 +137,7 @@ public final class SplitBrain {
             }
         }
         if (primaries.size() != 1) {
-            throw new ClusterException(ErrorMessage.of(
-                    "split-brain-undecided", "cannot decide which server's rows are valid: %s", describe()));
+            throw new ClusterException(PostgresError.SPLIT_BRAIN_UNDECIDED.with(describe()));
         }
         return primaries.getFirst();
     }
@@ -163,8 +155,7 @@ public final class SplitBrain {
         return servers.stream()
                 .filter(server -> server.name().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        UserException.usage(ErrorMessage.of("unknown-server", "no server is called %s", name), SHOW));
+                .orElseThrow(() -> UserException.usage(PostgresError.UNKNOWN_SERVER.with(name), SHOW));
     }
 
     ServerConnector connector(Member server) {
@@ -176,9 +167,7 @@ public final class SplitBrain {
                 .ancestry()
                 .forkFrom(there.state().ancestry())
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "split-brain-undecided",
-                                "%s and %s are both primaries on timeline %d: neither was promoted, so the point where they diverged is unknown",
+                        PostgresError.PRIMARIES_ON_ONE_TIMELINE.with(
                                 here.name(),
                                 there.name(),
                                 here.state().ancestry().timeline()),
@@ -192,35 +181,19 @@ public final class SplitBrain {
             ReconcileServerState other = connectedServer.state();
             if (!first.systemIdentifier().equals(other.systemIdentifier())) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "%s and %s belong to different clusters: their system identifiers are %s and %s",
-                                first.name(),
-                                other.name(),
-                                first.systemIdentifier(),
-                                other.systemIdentifier()),
+                        PostgresError.ANOTHER_CLUSTER.with(
+                                first.name(), other.name(), first.systemIdentifier(), other.systemIdentifier()),
                         "name only servers of one cluster; a copy of another one must be rebuilt with pg_basebackup");
             }
             if (first.major() != other.major()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "different-versions",
-                                "%s runs PostgreSQL %d and %s runs %d: they cannot follow each other",
-                                first.name(),
-                                first.major(),
-                                other.name(),
-                                other.major()),
+                        PostgresError.DIFFERENT_VERSIONS.with(first.name(), first.major(), other.name(), other.major()),
                         "upgrade both to the same major version");
             }
         }
         for (ServerPair.ConnectedServer connectedServer : connectedServers) {
             if (!connectedServer.state().superuser()) {
-                throw new UserException(
-                        ErrorMessage.of(
-                                "no-superuser",
-                                "%s: the role is not a superuser, and only superusers can read WAL and all rows",
-                                connectedServer.name()),
-                        "name a superuser");
+                throw new UserException(PostgresError.NO_SUPERUSER.with(connectedServer.name()), "name a superuser");
             }
         }
     }

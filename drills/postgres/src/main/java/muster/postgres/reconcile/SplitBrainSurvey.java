@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.error.PostgresError;
 import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.Lsn;
 
@@ -72,10 +72,7 @@ final class SplitBrainSurvey implements AutoCloseable {
         List<String> databases = new ArrayList<>(here.databases());
         databases.retainAll(there.databases());
         if (databases.isEmpty()) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "no-common-database", "%s and %s have no database in common", here.name(), there.name()),
-                    "muster status");
+            throw new UserException(PostgresError.NO_COMMON_DATABASE.with(here.name(), there.name()), "muster status");
         }
         return databases;
     }
@@ -131,8 +128,7 @@ final class SplitBrainSurvey implements AutoCloseable {
         } catch (SQLException e) {
             String reason = PostgresOutcomes.describe(e);
             if (!ServerConnector.concernsOneDatabase(e)) {
-                throw new ClusterException(
-                        ErrorMessage.of("tables-not-compared", "%s cannot be compared: %s", table.title(), reason), e);
+                throw new ClusterException(PostgresError.TABLES_NOT_COMPARED.with(table.title(), reason), e);
             }
             unread.put(table, unread(table, reason));
         }
@@ -178,12 +174,8 @@ final class SplitBrainSurvey implements AutoCloseable {
                 }
             } catch (SQLException e) {
                 throw new ClusterException(
-                        ErrorMessage.of(
-                                "table-unreadable",
-                                "%s: %s cannot be read: %s",
-                                snapshot.name(),
-                                table.title(),
-                                PostgresOutcomes.describe(e)),
+                        PostgresError.TABLE_UNREADABLE.with(
+                                snapshot.name(), table.title(), PostgresOutcomes.describe(e)),
                         e);
             }
         }

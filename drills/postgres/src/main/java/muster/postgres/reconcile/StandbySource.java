@@ -12,8 +12,8 @@ import muster.postgres.connection.PostgresConnections;
 /**
  * The primary that new standbys stream from, queried as a superuser.
  *
- * <p>Each method throws {@link muster.engine.history.ClusterException} if the server does not answer, and
- * {@link muster.engine.history.UserException} if it refuses the role.
+ * <p>Each method throws {@link muster.engine.error.ClusterException} if the server does not answer, and
+ * {@link muster.engine.error.UserException} if it refuses the role.
  */
 public final class StandbySource {
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.history.StepLog;
-import muster.engine.history.UserException;
+import muster.postgres.error.PostgresError;
 
 /**
  * The journal of one reconciliation, with a checksummed line for each step. After Muster was killed, it shows which steps are incomplete.
@@ -156,12 +156,7 @@ public final class StepJournal implements AutoCloseable {
     public void abandon() {
         if (done(ReconcileStep.SALVAGE).isPresent()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "another-reconciliation",
-                            "the reconciliation %s, in which %s wins, has already begun to stop %s and must be completed",
-                            begun().name(),
-                            begun().winner(),
-                            begun().loser()),
+                    PostgresError.ANOTHER_RECONCILIATION.with(begun().name(), begun().winner(), begun().loser()),
                     "muster reconcile");
         }
         append(new ReconcileEntry.Abandoned());

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.postgres.error.PostgresError;
 
 /**
  * Locks the tables of a database until the end of a transaction, so that their indexes and statistics objects cannot change. The planner
@@ -55,9 +55,7 @@ final class TableLocks {
                 }
             }
         }
-        throw new ClusterException(ErrorMessage.of(
-                "tables-keep-changing",
-                "tables keep being created and dropped, so that they cannot be locked for the comparison"));
+        throw new ClusterException(PostgresError.TABLES_KEEP_CHANGING.with());
     }
 
     private static boolean lock(Statement statement, List<String> tables) throws SQLException {

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * A throw-away primary on a copy of the winner's data. It has no network, because constraints and types can call functions that reach other
- * machines. Each operation throws {@link muster.engine.history.ClusterException} if its machine cannot be reached.
+ * machines. Each operation throws {@link muster.engine.error.ClusterException} if its machine cannot be reached.
  */
 public interface TrialServer {
 

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.wal.LastCheckpoint;

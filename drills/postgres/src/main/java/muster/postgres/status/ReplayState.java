@@ -1,6 +1,6 @@
 package muster.postgres.status;
 
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

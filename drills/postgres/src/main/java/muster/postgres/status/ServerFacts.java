@@ -1,7 +1,7 @@
 package muster.postgres.status;
 
 import java.util.List;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 

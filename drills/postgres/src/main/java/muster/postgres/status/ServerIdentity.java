@@ -1,6 +1,6 @@
 package muster.postgres.status;
 
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 
 /**
  * What distinguishes a server from all others, whatever address it is reached by, and how an operator finds it.

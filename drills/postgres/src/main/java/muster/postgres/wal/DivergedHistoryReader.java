@@ -70,7 +70,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
      *
      * @throws MissingWalException if the server has removed a required file
      * @throws SQLException if the server does not return a file
-     * @throws muster.engine.history.ClusterException if the WAL is damaged
+     * @throws muster.engine.error.ClusterException if the WAL is damaged
      */
     public DivergedHistory read(WalFiles files, long until) throws SQLException, MissingWalException {
         if (diverged.end() < until) {

@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Optional;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.postgres.error.PostgresError;
 
 /** Reads WAL as one continuous sequence of bytes across all files, in chunks of one megabyte. */
 final class WalPages {
@@ -42,11 +42,8 @@ final class WalPages {
         int info = Short.toUnsignedInt(bytes.getShort(2));
         long address = bytes.getLong(8);
         if (address != page) {
-            throw new ClusterException(ErrorMessage.of(
-                    "wal-damaged",
-                    "the WAL page at %s has the page address %s",
-                    Lsn.format(page),
-                    Lsn.format(address)));
+            throw new ClusterException(
+                    PostgresError.WRONG_WAL_PAGE_ADDRESS.with(Lsn.format(page), Lsn.format(address)));
         }
         return new Header((info & 2) == 0 ? 24 : 40, (info & 1) != 0, (info & 8) != 0, bytes.getInt(16));
     }
@@ -58,8 +55,7 @@ final class WalPages {
         }
         int from = Math.toIntExact(lsn - chunkStart);
         if (from + length > chunk.length) {
-            throw new ClusterException(
-                    ErrorMessage.of("wal-incomplete", "the WAL ends before %s", Lsn.format(lsn + length)));
+            throw new ClusterException(PostgresError.WAL_ENDS_EARLY.with(Lsn.format(lsn + length)));
         }
         return Arrays.copyOfRange(chunk, from, from + length);
     }

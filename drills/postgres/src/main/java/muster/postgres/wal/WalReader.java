@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.sql.SQLException;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.postgres.error.PostgresError;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a server's WAL record by record, and verifies each record's checksum. */
@@ -59,8 +59,7 @@ final class WalReader {
             try {
                 record = WalRecord.parse(start, end, bytes);
             } catch (IndexOutOfBoundsException | BufferUnderflowException | IllegalArgumentException e) {
-                throw new ClusterException(
-                        ErrorMessage.of("wal-damaged", "the WAL record at %s cannot be read", Lsn.format(start)), e);
+                throw new ClusterException(PostgresError.WAL_RECORD_UNREADABLE.with(Lsn.format(start)), e);
             }
             consumer.accept(record);
             at = record.manager() == WalRecord.XLOG && (record.info() & 0xF0) == SWITCH
@@ -96,7 +95,7 @@ final class WalReader {
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .getInt();
         if (length < HEADER_BYTES || length > LARGEST_BYTES) {
-            throw new ClusterException(ErrorMessage.of("wal-damaged", "no WAL record begins at %s", Lsn.format(start)));
+            throw new ClusterException(PostgresError.NO_WAL_RECORD.with(Lsn.format(start)));
         }
         byte[] bytes = new byte[length];
         int have = 0;
@@ -110,8 +109,7 @@ final class WalReader {
                     return null;
                 }
                 if (!header.continues() || header.rest() != length - have) {
-                    throw new ClusterException(
-                            ErrorMessage.of("wal-incomplete", "the WAL record at %s is incomplete", Lsn.format(start)));
+                    throw new ClusterException(PostgresError.WAL_RECORD_INCOMPLETE.with(Lsn.format(start)));
                 }
                 at += header.bytes();
             }
@@ -130,8 +128,7 @@ final class WalReader {
         sum.update(bytes, 0, CHECKSUM_AT);
         int stored = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(CHECKSUM_AT);
         if ((int) sum.getValue() != stored) {
-            throw new ClusterException(
-                    ErrorMessage.of("wal-damaged", "the checksum of the WAL record at %s is wrong", Lsn.format(start)));
+            throw new ClusterException(PostgresError.WRONG_WAL_CHECKSUM.with(Lsn.format(start)));
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import org.junit.jupiter.api.Test;
 
 final class CopyWatchTest {
@@ -36,7 +36,7 @@ final class CopyWatchTest {
                     }
                     assertThat(method.getName()).isEqualTo("room");
                     if (!running) {
-                        throw new ClusterException(ErrorMessage.of("test", "the server does not run"));
+                        throw new ClusterException(FakeError.FAILED.with("the server does not run"));
                     }
                     return new LosingNode.CopySpace(5 * EACH, START);
                 });

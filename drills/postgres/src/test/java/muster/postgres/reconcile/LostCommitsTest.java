@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.UserException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.postgres.reconcile.Unsalvageable.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,9 +66,7 @@ class LostCommitsTest {
             try (StepJournal journal = pair.begin(state, "p2")) {
                 assertThatThrownBy(() -> ReconciliationTest.reconciliation(pair, lost -> {
                                     throw new UserException(
-                                            ErrorMessage.of(
-                                                    "test",
-                                                    "%s",
+                                            FakeError.FAILED.with(
                                                     lost.getFirst().sentence()),
                                             "");
                                 })

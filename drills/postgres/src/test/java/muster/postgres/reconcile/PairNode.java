@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 
 /** The losing server of a pair, changed with PostgreSQL's own programs. */
 final class PairNode implements LosingNode {
@@ -28,7 +28,7 @@ final class PairNode implements LosingNode {
         Programs.Ended ended = Programs.attempt(
                 "psql", "-XAtqw", "-d", winner.conninfo("muster") + " dbname=template1", "-c", "SELECT 1");
         if (ended.exit() != 0) {
-            throw new ClusterException(ErrorMessage.of("test", "%s", ended.err()));
+            throw new ClusterException(FakeError.FAILED.with(ended.err()));
         }
         return winner.name() + " answers";
     }
@@ -100,7 +100,7 @@ final class PairNode implements LosingNode {
                 "--checkpoint=fast",
                 "--dbname=" + winner.conninfo("muster"));
         if (ended.exit() != 0) {
-            throw new ClusterException(ErrorMessage.of("test", "%s", ended.err()));
+            throw new ClusterException(FakeError.FAILED.with(ended.err()));
         }
         TestPair.delete(loser.data());
         try {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

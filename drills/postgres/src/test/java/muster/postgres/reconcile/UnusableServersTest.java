@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.postgres.connection.PostgresAccess;
+import muster.postgres.error.PostgresError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +51,7 @@ class UnusableServersTest {
             try {
                 assertThatThrownBy(() -> pair.splitBrain().inspect(_ -> {}))
                         .isInstanceOf(ClusterException.class)
-                        .hasMessageStartingWith("p2 did not answer in time, and may be a second primary");
+                        .satisfies(error(PostgresError.SERVER_SILENT).with("servers", "p2"));
             } finally {
                 Programs.run("/bin/sh", "-c", "kill -CONT " + process);
             }
@@ -65,7 +67,9 @@ class UnusableServersTest {
             pair.second().start();
             assertThatThrownBy(() -> pair.splitBrain().inspect(_ -> {}))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("p1 and p2 belong to different clusters: their system identifiers are ");
+                    .satisfies(error(PostgresError.ANOTHER_CLUSTER)
+                            .with("first", "p1")
+                            .with("second", "p2"));
         }
     }
 
@@ -75,7 +79,11 @@ class UnusableServersTest {
             pair.second().sql("SELECT pg_create_physical_replication_slot('taken')");
             assertThatThrownBy(() -> pair.begin(state, "p2"))
                     .isInstanceOf(UserException.class)
-                    .hasMessage("p2 has no replication slot for p1 and cannot create one: 1 of 1 are used");
+                    .satisfies(error(PostgresError.NO_REPLICATION_SLOT)
+                            .with("winner", "p2")
+                            .with("loser", "p1")
+                            .with("used", 1)
+                            .with("max", 1));
             assertThat(StepJournal.unfinished(state)).isEmpty();
         }
     }

@@ -13,10 +13,10 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
 import muster.engine.run.HaltFlag;
 import muster.engine.run.StateLock;
 import muster.sites.SiteContext;
@@ -119,7 +119,7 @@ public final class DrillHalt {
             target.site().prepare(target.node());
             Shell.Result result = new NodeGuard(target.site(), target.node()).halt(why);
             return result.ok() ? Optional.empty() : Optional.of(result.errorText());
-        } catch (ClusterException | UserException e) {
+        } catch (CodedException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

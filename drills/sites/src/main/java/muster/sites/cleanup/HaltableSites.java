@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Site;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
-import muster.engine.history.UserException;
 import muster.sites.RegisteredSite;
 import muster.sites.SiteContext;
 

@@ -3,14 +3,14 @@ package muster.sites.cleanup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LedgerRecovery;
-import muster.engine.history.UserException;
 import muster.engine.run.StateLock;
 import muster.engine.run.WorkloadRecord;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import muster.sites.recovery.OpenRecovery;
 
 /** Removes a site from Muster. This requires that nothing is open on the site, or that its servers no longer exist. */
@@ -37,11 +37,7 @@ public final class SiteRemoval {
                 .toList();
         if (!open.isEmpty()) {
             throw UserException.unrecovered(
-                    ErrorMessage.of(
-                            "site-in-use",
-                            "cannot remove %s: it has open faults, test data or an incomplete recovery:\n%s",
-                            name,
-                            String.join("\n", open)),
+                    SiteError.SITE_IN_USE.with(name, String.join("\n", open)),
                     Suggestion.of("muster heal, or if its servers no longer exist: muster site remove %s --gone", name),
                     null);
         }

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import muster.engine.cluster.Store;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
+import muster.engine.error.UserException;
 import muster.engine.run.WorkloadRecord;
 import muster.kubernetes.pods.PodSet;
 import muster.lab.LabSite;
 import muster.sites.OpenCluster;
 import muster.sites.RegisteredSite;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 
 /** Deletes the test data of runs that ended without deleting it. */
 public final class WorkloadCleanup {
@@ -50,7 +51,7 @@ public final class WorkloadCleanup {
                 }
                 output.accept(removed(workloadRecord));
                 workloadRecord.forget();
-            } catch (UserException | ClusterException e) {
+            } catch (CodedException e) {
                 clean = false;
                 output.accept("NOT REMOVED: %s: %s".formatted(describe(workloadRecord.note()), e.getMessage()));
                 String next = e instanceof UserException operator ? operator.remedy() : "muster heal";
@@ -69,16 +70,14 @@ public final class WorkloadCleanup {
         try (OpenCluster cluster = there.get()) {
             if (!cluster.site().instanceId().equals(location.instanceId())) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "another-cluster", "site %s now points to a different cluster", location.site()),
+                        SiteError.SITE_IS_ANOTHER_CLUSTER.with(location.site()),
                         Suggestion.of(
                                 "if the earlier cluster no longer exists: muster site remove %s --gone",
                                 location.site()));
             }
             Store.Removal removal = cluster.store().remove(location.run(), LIMIT);
             if (removal.left() > 0) {
-                throw new ClusterException(ErrorMessage.of(
-                        "test-data-left", "%d of %d keys are not deleted", removal.left(), removal.keys()));
+                throw new ClusterException(SiteError.TEST_DATA_LEFT.with(removal.left(), removal.keys()));
             }
             return "removed: %s: %d keys deleted, none left".formatted(describe(location), removal.keys());
         }

@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.engine.run.ClusterStatus;
 import muster.etcd.ListedEtcdMember;
 import muster.postgres.status.PostgresStatus;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.status.HostStatusCollector;
 import muster.sites.status.HostsStatus;
@@ -40,7 +40,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
                     place.isFaultTarget() ? survey.findMismatch(place.unit() + ".service", place.port()) : null;
             if (mistaken != null) {
                 throw new UserException(
-                        ErrorMessage.of("site-not-added", "cannot add %s: %s: %s", name, place.host(), mistaken),
+                        SiteError.SITE_NOT_ADDED.with(name, place.host(), mistaken),
                         Suggestion.of(
                                 "find the unit's name for --etcd-unit: ssh %s 'systemctl status $(pidof etcd)'",
                                 place.host()));
@@ -54,10 +54,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
         if (etcd != null
                 && etcd.findings().stream().anyMatch(finding -> finding.code().equals(READS_DENIED))) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "site-with-authentication",
-                            "cannot add %s: etcd authentication is enabled, which Muster does not support",
-                            name),
+                    SiteError.SITE_WITH_AUTHENTICATION.with(name),
                     "muster status --endpoints URL,… (read-only), or: etcdctl auth disable");
         }
     }
@@ -69,17 +66,11 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
             String why = describeEtcd(etcd);
             if (!entered && why.contains(REFUSED)) {
                 throw new UserException(
-                        ErrorMessage.of("site-unreachable", "cannot add %s: no etcd member answers: %s", name, why),
+                        SiteError.NO_MEMBER_ANSWERS.with(name, why),
                         "if they listen on localhost only, add --ssh CONFIG to connect through SSH");
             }
             throw new UserException(
-                    ErrorMessage.of(
-                            "site-unreachable",
-                            "cannot add %s: no etcd member answers: %s%s",
-                            name,
-                            why,
-                            closed(status)),
-                    etcdctl("endpoint", "status"));
+                    SiteError.ETCD_PORTS_CLOSED.with(name, why, closed(status)), etcdctl("endpoint", "status"));
         }
         PostgresStatus postgres = status.postgres();
         if (postgres != null && postgres.exit() == 3) {
@@ -88,11 +79,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
                     .forEach(row -> words.computeIfAbsent(row.state(), missing -> new ArrayList<>())
                             .add(row.server()));
             throw new UserException(
-                    ErrorMessage.of(
-                            "site-unreachable",
-                            "cannot add %s: no PostgreSQL server answers: %s",
-                            name,
-                            grouped(words)),
+                    SiteError.NO_POSTGRES_ANSWERS.with(name, grouped(words)),
                     Suggestion.of("psql %s", postgres.servers().getFirst().endpoint()));
         }
     }
@@ -114,35 +101,15 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
             }
             String other = known.put(identity, url);
             if (other != null) {
-                throw UserException.usage(
-                        ErrorMessage.of(
-                                "same-server-twice",
-                                "cannot add %s: %s and %s are the same member; list each member once",
-                                name,
-                                other,
-                                url),
-                        urls(listed));
+                throw UserException.usage(SiteError.SAME_MEMBER_TWICE.with(name, other, url), urls(listed));
             }
             if (listed.stream().noneMatch(each -> each.id().equals(identity))) {
-                throw UserException.usage(
-                        ErrorMessage.of(
-                                "another-cluster",
-                                "cannot add %s: %s belongs to a different cluster than %s",
-                                name,
-                                url,
-                                reporter),
-                        urls(listed));
+                throw UserException.usage(SiteError.MEMBER_OF_ANOTHER_CLUSTER.with(name, url, reporter), urls(listed));
             }
         }
         if (listed.size() != identities.size()) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "member-missing",
-                            "cannot add %s: etcd has %d members, but --etcd lists %d",
-                            name,
-                            listed.size(),
-                            identities.size()),
-                    urls(listed));
+                    SiteError.MEMBER_MISSING.with(name, listed.size(), identities.size()), urls(listed));
         }
     }
 
@@ -155,20 +122,13 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
                 .toList();
         if (ports.size() != 1 || ports.getFirst() <= 0) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "different-peer-ports",
-                            "cannot add %s: all members must use the same peer port, but they use %s",
-                            name,
-                            ports),
-                    "muster status --endpoints URL,… (read-only)");
+                    SiteError.DIFFERENT_PEER_PORTS.with(name, ports), "muster status --endpoints URL,… (read-only)");
         }
         return ports.getFirst();
     }
 
     UserException noList() {
-        return new UserException(
-                ErrorMessage.of("members-unknown", "cannot add %s: no etcd member returned the member list", name),
-                etcdctl("member", "list"));
+        return new UserException(SiteError.MEMBERS_UNKNOWN.with(name), etcdctl("member", "list"));
     }
 
     /** Describes the members' states and prints equal states once. Replaces the names of etcdctl's flags with those of this command. */

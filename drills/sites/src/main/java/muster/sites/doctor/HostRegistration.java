@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import muster.engine.history.ClusterException;
+import muster.engine.error.CodedException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.engine.run.StatusProbe;
 import muster.etcd.EtcdStore;
 import muster.etcd.ListedEtcdMember;
@@ -93,7 +93,7 @@ public final class HostRegistration {
                     if (machineId != null) {
                         machineIds.put(node, machineId);
                     }
-                } catch (ClusterException | UserException _) {
+                } catch (CodedException _) {
                     // The following status query reports the reason.
                 }
             }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
 import muster.engine.history.Terminology;
-import muster.engine.history.UserException;
 import muster.engine.run.ClusterHealth;
 import muster.sites.OpenCluster;
+import muster.sites.error.SiteError;
 
 /**
  * The two clusters of a site on which a candidate takes the exam.
@@ -50,27 +50,17 @@ public record ExamSite(OpenCluster postgres, OpenCluster etcd) {
         int members = etcd.site().members().size();
         if (new Quorum(members, members).tolerates() < 1) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "exam-exceeds-tolerance",
-                            "%s has %d etcd member%s, and cannot lose any without an outage",
-                            name(),
-                            members,
-                            members == 1 ? "" : "s"),
-                    "take the exam in the lab: muster exam");
+                    SiteError.EXAM_EXCEEDS_TOLERANCE.with(name(), members), "take the exam in the lab: muster exam");
         }
         if (postgres.site().members().size() < 2) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-standby", "%s has one PostgreSQL server; a split brain needs a second one", name()),
+                    SiteError.EXAM_NEEDS_STANDBY.with(name()),
                     "kubectl scale --replicas=2 --namespace muster-postgres statefulset/postgres");
         }
         Optional<Problem> problem = awaitHealthy(SETTLE);
         if (problem.isPresent()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "cluster-unhealthy",
-                            "%s; the exam needs healthy clusters",
-                            problem.get().text()),
+                    SiteError.UNHEALTHY_BEFORE_EXAM.with(problem.get().text()),
                     problem.get().next());
         }
     }

@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.ClusterException;
 import muster.engine.exam.Incident;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.lab.Lab;
 import muster.lab.LabProcess;
 import muster.lab.ProcessSignal;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +72,7 @@ public final class IncidentInjector {
                 .filter(server ->
                         query(server, "SELECT pg_is_in_recovery()::text").equals("true"))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(ErrorMessage.of("no-standby", "PostgreSQL has no standby")));
+                .orElseThrow(() -> new ClusterException(SiteError.NO_STANDBY.with()));
     }
 
     /**
@@ -134,12 +134,10 @@ public final class IncidentInjector {
             }
             String errorText = new String(nft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (nft.waitFor() != 0) {
-                throw new ClusterException(
-                        ErrorMessage.of("packet-filter-failed", "%s: nft failed: %s", member, errorText));
+                throw new ClusterException(SiteError.PACKET_FILTER_FAILED.with(member, errorText));
             }
         } catch (IOException e) {
-            throw new ClusterException(
-                    ErrorMessage.of("program-not-started", "%s: nft cannot be run: %s", member, e.getMessage()), e);
+            throw new ClusterException(SiteError.PROGRAM_NOT_STARTED.with(member, e.getMessage()), e);
         }
     }
 
@@ -151,7 +149,7 @@ public final class IncidentInjector {
             rows.next();
             return String.valueOf(rows.getString(1));
         } catch (SQLException e) {
-            throw new ClusterException(ErrorMessage.of("fault-failed", "%s: %s", server, e.getMessage()), e);
+            throw new ClusterException(SiteError.FAULT_FAILED.with(server, e.getMessage()), e);
         }
     }
 }

@@ -7,13 +7,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import muster.engine.command.ShellCommand;
 import muster.engine.drill.Observation;
+import muster.engine.error.CodedException;
 import muster.engine.exam.Incident;
 import muster.engine.fault.NodeFault;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Terminology;
-import muster.engine.history.UserException;
 import muster.engine.run.ArmedFaults;
 import muster.engine.run.ClusterHealth;
 import muster.kubernetes.pods.PodSet;
@@ -74,7 +73,7 @@ public final class PractisedSite implements PracticeCluster, AutoCloseable {
                             Observation.PRACTICE.drill(LIMIT, LabSite.POSTGRES, List.of(LabSite.ETCD)),
                             new SiteFaultPolicy(entry, ZonedDateTime::now));
             return new PractisedSite(context, entry, etcd, postgres);
-        } catch (UserException | ClusterException e) {
+        } catch (CodedException e) {
             output.accept("Only etcd can fail: %s.%n".formatted(e.getMessage()));
             return new PractisedSite(context, entry, etcd, null);
         }
@@ -153,7 +152,7 @@ public final class PractisedSite implements PracticeCluster, AutoCloseable {
             Optional<String> problem = problem(etcd);
             return (problem.isPresent() || postgres == null ? problem : podProblem(postgres))
                     .stream().toList();
-        } catch (UserException | ClusterException e) {
+        } catch (CodedException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
     }

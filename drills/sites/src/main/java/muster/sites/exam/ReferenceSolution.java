@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.exam.TypedCommand;
-import muster.engine.history.UserException;
 import muster.lab.Lab;
 import muster.lab.LabProcess;
+import muster.sites.error.SiteError;
 
 /** Solves the exam in the lab with the commands that a person could type there. */
 public final class ReferenceSolution {
@@ -70,7 +70,7 @@ public final class ReferenceSolution {
         LabProcess.Result result = LabProcess.run(lab.shell(member, ShellCommand.of("sh", "-c", line)), LIMIT);
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("command-failed", "%s: %s: %s", member, line, result.describe()),
+                    SiteError.SOLUTION_COMMAND_FAILED.with(member, line, result.describe()),
                     Suggestion.of("muster lab logs %s", member));
         }
         return result.shell().out().strip();
@@ -92,8 +92,7 @@ public final class ReferenceSolution {
         long giveUp = System.nanoTime() + LIMIT.toNanos();
         while (lab.status().members().stream().anyMatch(member -> member.name().equals(server) && member.running())) {
             if (System.nanoTime() > giveUp) {
-                throw new UserException(
-                        ErrorMessage.of("server-not-stopped", "%s does not stop", server), "muster lab status");
+                throw new UserException(SiteError.SERVER_NOT_STOPPED.with(server), "muster lab status");
             }
             Thread.sleep(PAUSE);
         }

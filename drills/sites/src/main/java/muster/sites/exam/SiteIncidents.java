@@ -11,8 +11,8 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.exam.Incident;
 import muster.engine.exam.Incident.Kind;
 import muster.engine.fault.ChangedSettings;
@@ -24,7 +24,7 @@ import muster.engine.fault.ProcessPause;
 import muster.engine.history.Codec;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
-import muster.engine.history.UserException;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +89,7 @@ public final class SiteIncidents {
         int members = etcd.members().size();
         if (new Quorum(members, members).tolerates() < 1) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "practice-exceeds-tolerance",
-                            "%s has %d etcd member%s, and cannot lose any without an outage",
-                            etcd.name(),
-                            members,
-                            members == 1 ? "" : "s"),
+                    SiteError.PRACTICE_EXCEEDS_TOLERANCE.with(etcd.name(), members),
                     "practise in the lab: muster practice");
         }
         refusal = null;
@@ -112,14 +107,7 @@ public final class SiteIncidents {
     }
 
     private UserException none(int level, UserException why, Suggestion next) {
-        return new UserException(
-                ErrorMessage.of(
-                        "no-incident-possible",
-                        "no incident of level %d can happen on %s: %s",
-                        level,
-                        etcd.name(),
-                        why.getMessage()),
-                next);
+        return new UserException(SiteError.NO_INCIDENT_POSSIBLE.with(level, etcd.name(), why.getMessage()), next);
     }
 
     private List<Incident.Candidate> candidates(int level) {

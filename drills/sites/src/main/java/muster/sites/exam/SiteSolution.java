@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.exam.TypedCommand;
-import muster.engine.history.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
-import muster.engine.history.UserException;
 import muster.sites.OpenCluster;
+import muster.sites.error.SiteError;
 
 /** Solves the exam on a K3s site with the commands that a person could type on its nodes and in its pods. */
 public final class SiteSolution {
@@ -76,11 +76,8 @@ public final class SiteSolution {
                 .filter(state -> state.getValue().role() == role)
                 .map(state -> state.getKey())
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(ErrorMessage.of(
-                        "no-target",
-                        "no server of %s has the role %s",
-                        cluster.store().name(),
-                        role)));
+                .orElseThrow(() -> new ClusterException(
+                        SiteError.NO_TARGET.with(cluster.store().name(), role)));
         return cluster.site().members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
@@ -104,7 +101,7 @@ public final class SiteSolution {
         Shell.Result result = cluster.site().shell(member.node()).run(command, COMMAND_LIMIT);
         if (!result.ok()) {
             throw new UserException(
-                    ErrorMessage.of("command-failed", "%s: %s", member.name(), result.describe()),
+                    SiteError.COMMAND_FAILED.with(member.name(), result.describe()),
                     Suggestion.of("muster status --site %s", cluster.site().name()));
         }
     }
@@ -113,10 +110,7 @@ public final class SiteSolution {
         Optional<ExamSite.Problem> problem = site.awaitHealthy(HEALTHY_WITHIN);
         if (problem.isPresent()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "cluster-unhealthy",
-                            "the servers have not recovered: %s",
-                            problem.get().text()),
+                    SiteError.SERVERS_NOT_RECOVERED.with(problem.get().text()),
                     problem.get().next());
         }
     }

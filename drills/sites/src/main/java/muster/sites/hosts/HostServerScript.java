@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.site.HostPostgresSite;
+import muster.sites.error.SiteError;
 
 /**
  * Runs {@code host-server.sh} on the hosts of PostgreSQL servers. Each call sends the script's text, so that it need not be installed.
@@ -61,12 +61,11 @@ public record HostServerScript(Site site, ShellCommand command) {
         Shell.Result result = run(server, verb, arguments);
         if (result.exit() == REFUSED) {
             throw new UserException(
-                    ErrorMessage.of("script-failed", "%s", result.errorText()),
+                    SiteError.SCRIPT_FAILED.with(result.errorText()),
                     Suggestion.of("correct that on %s, then: %s", server.node(), command));
         }
         if (!result.ok()) {
-            throw new ClusterException(
-                    ErrorMessage.of("script-failed", "%s", ForeignText.line(result.out() + result.err())));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(ForeignText.line(result.out() + result.err())));
         }
         return result.out().strip();
     }

@@ -9,15 +9,15 @@ import java.util.Objects;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.site.HostPreparation;
 import muster.postgres.connection.PostgresAccess;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 
 /** Checks whether a drill can inject its faults into the PostgreSQL servers of plain hosts, and prepares these hosts for it. */
@@ -63,7 +63,7 @@ public final class PostgresFaultHosts implements HostPreparation {
                 : HostPostgresDrill.obstacle(drill);
         obstacle.ifPresent(why -> {
             throw new UserException(
-                    ErrorMessage.of("fault-not-possible", "%s %s", drill.name(), why),
+                    SiteError.NO_HOST_FOR_FAULT.with(drill.name(), why),
                     Suggestion.of("muster drills --site %s, or in the lab: muster run %s", site, drill.name()));
         });
     }
@@ -81,7 +81,7 @@ public final class PostgresFaultHosts implements HostPreparation {
             Shell.Result suits = script(hosts).run(each.getKey(), "supports-faults", List.of(port(each.getValue())));
             if (!suits.ok()) {
                 throw new UserException(
-                        ErrorMessage.of("fault-not-possible", "%s", suits.errorText()),
+                        SiteError.HOST_REFUSES_FAULT.with(suits.errorText()),
                         Suggestion.of("muster observe --store postgres --site %s, which injects no fault", site));
             }
             String text = suits.out().strip();

@@ -11,15 +11,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.reconcile.StandbySource;
 import muster.postgres.reconcile.StandbyState;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 
 /**
@@ -90,11 +90,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
                 Optional<UserException> refused = source.mayReplicate(known.get("user"))
                         ? refusal(server, replication, "replication")
                         : Optional.of(new UserException(
-                                ErrorMessage.of(
-                                        "role-without-replication",
-                                        "role %s of %s may not replicate",
-                                        known.get("user"),
-                                        primary.name()),
+                                SiteError.ROLE_WITHOUT_REPLICATION.with(known.get("user"), primary.name()),
                                 Suggestion.of(
                                         "on %s, run: ALTER ROLE \"%s\" REPLICATION; then: %s",
                                         primary.name(), known.get("user"), script.command())));
@@ -125,7 +121,7 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
                 return script.done(server, "find-address", words);
             } catch (ClusterException e) {
                 throw new UserException(
-                        ErrorMessage.of("login-rejected", "%s", String.valueOf(e.getMessage())),
+                        SiteError.LOGIN_FAILED.with(String.valueOf(e.getMessage())),
                         Suggestion.of(
                                 "see listen_addresses on %s and the firewalls; then: %s",
                                 primary.name(), script.command()),
@@ -164,26 +160,15 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
             String role = login.get("user");
             if (!text.contains("pg_hba.conf")) {
                 return Optional.of(new UserException(
-                        ErrorMessage.of(
-                                "login-rejected",
-                                "%s rejects the login of %s as %s: %s",
-                                primary.name(),
-                                server.name(),
-                                role,
-                                text),
+                        SiteError.LOGIN_REJECTED.with(primary.name(), server.name(), role, text),
                         Suggestion.of("correct the login (PGUSER, PGPASSWORD), then: %s", script.command())));
             }
             Matcher host = REFUSED_HOST.matcher(text);
             String address = host.find() ? host.group(1) : "ADDRESS";
             String database = mode.equals("sql") ? "postgres" : "replication";
             return Optional.of(new UserException(
-                    ErrorMessage.of(
-                            "login-rejected",
-                            "%s rejects the login of %s as %s for %s: no line in its pg_hba.conf allows it",
-                            primary.name(),
-                            server.name(),
-                            role,
-                            mode.equals("sql") ? "pg_rewind" : "replication"),
+                    SiteError.LOGIN_NOT_IN_HBA.with(
+                            primary.name(), server.name(), role, mode.equals("sql") ? "pg_rewind" : "replication"),
                     Suggestion.of(
                             "add to %s on %s: host %s %s %s scram-sha-256; run SELECT pg_reload_conf() there, then: %s",
                             new StandbySource(primary, access).accessFile(),

@@ -1,7 +1,7 @@
 package muster.sites.lab;
 
 import java.util.function.Consumer;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.lab.LabFacts;
 import muster.lab.LabUsage;

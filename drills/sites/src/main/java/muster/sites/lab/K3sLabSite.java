@@ -3,9 +3,8 @@ package muster.sites.lab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.status.SiteSnapshot;
 import muster.lab.Lab;
 import muster.lab.LabFolder;
@@ -13,6 +12,7 @@ import muster.lab.k3s.K3sLab;
 import muster.lab.k3s.K3sLabSpec;
 import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import muster.sites.recovery.OpenRecovery;
 import muster.sites.registry.SiteEntry;
 import muster.sites.registry.SiteRegistry;
@@ -53,11 +53,7 @@ public final class K3sLabSite {
     public void requireDown() {
         context.k3sLab().ifPresent(lab -> {
             throw new UserException(
-                    ErrorMessage.of(
-                            "lab-already-up",
-                            "a lab with %s is already up: site %s",
-                            lab.facts().describe(),
-                            SITE),
+                    SiteError.K3S_LAB_ALREADY_UP.with(lab.facts().describe(), SITE),
                     "use --site " + SITE + ", or: muster lab down");
         });
     }
@@ -90,10 +86,7 @@ public final class K3sLabSite {
             SiteSnapshot snapshot = collector.survey();
             if (snapshot.api() == null) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "lab-api-unreachable",
-                                "the K3s servers are up, but this machine cannot reach their API: %s",
-                                snapshot.apiDescription()),
+                        SiteError.LAB_API_UNREACHABLE.with(snapshot.apiDescription()),
                         Suggestion.of(
                                 "check this machine's firewall rules for %s: nft list ruleset",
                                 lab.facts().link()));
@@ -105,9 +98,7 @@ public final class K3sLabSite {
     private void requireName() {
         SiteRegistry sites = context.registry();
         if (sites.has(SITE) && !belongsToLab(sites.find(SITE))) {
-            throw UserException.usage(
-                    ErrorMessage.of("site-name-taken", "the site name %s is in use by another cluster", SITE),
-                    "muster site remove " + SITE);
+            throw UserException.usage(SiteError.SITE_NAME_TAKEN.with(SITE), "muster site remove " + SITE);
         }
     }
 
@@ -118,10 +109,7 @@ public final class K3sLabSite {
 
     private static void refuseSecondLab(Lab lab) {
         throw new UserException(
-                ErrorMessage.of(
-                        "lab-already-up",
-                        "a lab with %s is already up",
-                        lab.facts().spec().describe()),
+                SiteError.LAB_ALREADY_UP.with(lab.facts().spec().describe()),
                 "muster lab down, then run this command again");
     }
 }

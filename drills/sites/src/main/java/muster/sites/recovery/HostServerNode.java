@@ -9,11 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.reconcile.DiskSpace;
@@ -21,6 +20,7 @@ import muster.postgres.reconcile.LosingNode;
 import muster.postgres.reconcile.StandbySource;
 import muster.postgres.reconcile.StandbyState;
 import muster.postgres.reconcile.TrialServer;
+import muster.sites.error.SiteError;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.hosts.UpstreamLogin;
 import muster.sites.registry.PlainHosts;
@@ -99,11 +99,8 @@ final class HostServerNode implements LosingNode {
                         .process()
                         .equals(script.fact(server, place(server).port(), "process"))) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "another-machine",
-                            "ssh %s and %s lead to different PostgreSQL servers",
-                            server.node(),
-                            place(server).url()),
+                    SiteError.SSH_REACHES_ANOTHER_SERVER.with(
+                            server.node(), place(server).url()),
                     Suggestion.of("correct the entry Host %s in the ssh configuration", server.node()));
         }
     }
@@ -192,7 +189,7 @@ final class HostServerNode implements LosingNode {
         arguments.addAll(superuser(server).variables());
         Shell.Result result = script.run(server, "rewind-to", arguments);
         if (!result.ok() && result.exit() != REFUSED) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(result.errorText()));
         }
         return new Attempt(result.ok(), result.describe());
     }
@@ -294,11 +291,8 @@ final class HostServerNode implements LosingNode {
                 giveUp = System.nanoTime() + WAIT_LIMIT.toNanos();
             }
             if (System.nanoTime() > giveUp) {
-                throw new ClusterException(ErrorMessage.of(
-                        "server-not-started",
-                        "%s makes no progress after its start: %s",
-                        server.name(),
-                        progress.isEmpty() ? "it does not answer" : progress));
+                throw new ClusterException(SiteError.SERVER_NOT_STARTED.with(
+                        server.name(), progress.isEmpty() ? "it does not answer" : progress));
             }
             Thread.sleep(PAUSE);
         }

@@ -10,11 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,14 +101,12 @@ public final class KeptCopies {
                 .toList();
         if (found.size() > 1) {
             throw UserException.usage(
-                    ErrorMessage.of("copy-on-several-servers", "%s servers have a copy %s", found.size(), plain),
+                    SiteError.COPY_ON_SEVERAL_SERVERS.with(found.size(), plain),
                     Suggestion.of("add --server %s", found.getFirst().server()));
         }
         if (found.isEmpty()) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "unknown-copy",
-                            "there is no copy %s%s%s",
+                    SiteError.UNKNOWN_COPY.with(
                             plain,
                             server == null ? "" : " of " + server,
                             all.unknown().isEmpty() ? "" : "; not asked: " + String.join("; ", all.unknown())),
@@ -145,7 +143,7 @@ public final class KeptCopies {
         Shell.Result result =
                 servers.site().shell(member.node()).run(servers.commands().of(verb, member, arguments), LIMIT);
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(result.errorText()));
         }
         return result.out();
     }

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.ForeignText;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.postgres.reconcile.DiskSpace;
 import muster.postgres.reconcile.LosingNode;
 import muster.postgres.reconcile.TrialServer;
+import muster.sites.error.SiteError;
 import muster.sites.hosts.HostServerScript;
 
 /** Runs the operations on a losing server through the servers' script, {@code server.sh}. */
@@ -93,7 +93,7 @@ final class LosingServerNode implements LosingNode {
         }
         Shell.Result result = run(loser, "rewind-to", arguments);
         if (!result.ok() && result.exit() != REFUSED) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.describe()));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(result.describe()));
         }
         return new Attempt(result.ok(), result.describe());
     }
@@ -128,8 +128,7 @@ final class LosingServerNode implements LosingNode {
 
     private static String describe(Shell.Result result) {
         if (!result.ok()) {
-            throw new ClusterException(
-                    ErrorMessage.of("script-failed", "%s", ForeignText.line(result.out() + result.err())));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(ForeignText.line(result.out() + result.err())));
         }
         return result.describe();
     }

@@ -2,10 +2,10 @@ package muster.sites.recovery;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
+import muster.sites.error.SiteError;
 
 /** Describes the faults that an earlier run left open. */
 public final class OpenFaults {
@@ -18,8 +18,7 @@ public final class OpenFaults {
                 .map(intent ->
                         "%s of %s on %s (%s)".formatted(intent.fault(), intent.member(), intent.site(), intent.run()))
                 .collect(Collectors.joining("\n"));
-        return UserException.unrecovered(
-                ErrorMessage.of("open-faults", "an earlier run left open faults:\n%s", faults), "muster heal", null);
+        return UserException.unrecovered(SiteError.OPEN_FAULTS.with(faults), "muster heal", null);
     }
 
     /**

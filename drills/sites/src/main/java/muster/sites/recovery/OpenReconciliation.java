@@ -2,14 +2,14 @@ package muster.sites.recovery;
 
 import java.util.Optional;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.pods.PodSet;
 import muster.postgres.reconcile.StepJournal;
 import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 
@@ -60,7 +60,7 @@ public final class OpenReconciliation {
     static void refuse(SiteContext context) {
         pending(context).ifPresent(pending -> {
             throw UserException.unrecovered(
-                    ErrorMessage.of("open-reconciliation", "a split brain is not resolved: %s", pending.description()),
+                    SiteError.OPEN_RECONCILIATION.with(pending.description()),
                     Suggestion.of("%s", pending.command()),
                     null);
         });

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.recover.RecoveryEntry;
 import muster.kubernetes.recover.RecoveryJournal;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 
 /** Finds incomplete recoveries from a loss of etcd's quorum. */
 public final class OpenRecovery {
@@ -76,15 +76,12 @@ public final class OpenRecovery {
      */
     public static UserException refusal(List<RecoveryEntry.Started> open) {
         return UserException.unrecovered(
-                ErrorMessage.of(
-                        "open-recovery",
-                        "%s",
-                        String.join(
-                                "\n",
-                                open.stream()
-                                        .map(startEntry -> describe(startEntry) + " is incomplete"
-                                                + (open.size() == 1 ? "" : ": " + command(startEntry)))
-                                        .toList())),
+                SiteError.OPEN_RECOVERY.with(String.join(
+                        "\n",
+                        open.stream()
+                                .map(startEntry -> describe(startEntry) + " is incomplete"
+                                        + (open.size() == 1 ? "" : ": " + command(startEntry)))
+                                .toList())),
                 Suggestion.of("%s", command(open.getFirst())),
                 null);
     }

@@ -1,12 +1,12 @@
 package muster.sites.recovery;
 
 import java.util.List;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
-import muster.engine.history.UserException;
 import muster.engine.run.HaltFlag;
 import muster.engine.run.StateLock;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 
 /** The checks before every drill. */
 public final class Preflight {
@@ -23,8 +23,7 @@ public final class Preflight {
         // Check this first, because the open faults of a running drill are not leftovers.
         StateLock.heldBy(context.state()).ifPresent(holder -> {
             throw new UserException(
-                    ErrorMessage.of("another-drill-runs", "another drill is running: %s", holder),
-                    "wait until it ends, or stop it: muster halt \"why\"");
+                    SiteError.ANOTHER_DRILL_RUNS.with(holder), "wait until it ends, or stop it: muster halt \"why\"");
         });
         List<Ledger.Intent> left = Ledger.openIn(context.state().ledger());
         if (!left.isEmpty()) {

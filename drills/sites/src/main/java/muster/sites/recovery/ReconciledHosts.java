@@ -5,11 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;
@@ -20,6 +19,7 @@ import muster.postgres.connection.PostgresAccess;
 import muster.sites.HostCluster;
 import muster.sites.HostEndpoints;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -34,8 +34,7 @@ final class ReconciledHosts {
         PlainHosts hosts = Objects.requireNonNull(entry.hosts());
         if (hosts.postgres().isEmpty()) {
             throw new UserException(
-                    ErrorMessage.of("no-postgres", "%s has no PostgreSQL", entry.name()),
-                    Suggestion.of("muster site show %s", entry.name()));
+                    SiteError.NO_POSTGRES.with(entry.name()), Suggestion.of("muster site show %s", entry.name()));
         }
         SshAccess access = HostCluster.requireNodeAccess(context, entry);
         return open(

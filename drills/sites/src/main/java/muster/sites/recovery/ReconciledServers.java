@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.site.PodSite;
 import muster.lab.Lab;
@@ -19,6 +18,7 @@ import muster.sites.K3sCluster;
 import muster.sites.PodCluster;
 import muster.sites.SiteCluster;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -55,10 +55,7 @@ public record ReconciledServers(
         LabSite site = (LabSite) context.labSite(LabSite.POSTGRES);
         Lab lab = context.lab().orElseThrow();
         if (!context.insideLab()) {
-            throw new UserException(
-                    ErrorMessage.of(
-                            "outside-lab", "this process runs outside the lab's network and cannot reach its servers"),
-                    "start Muster with ./muster");
+            throw new UserException(SiteError.SERVERS_OUTSIDE_LAB.with(), "start Muster with ./muster");
         }
         return new ReconciledServers(
                 site,

@@ -3,7 +3,7 @@ package muster.sites.recovery;
 import java.util.List;
 import muster.engine.cluster.ManualStep;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.recover.RecoveryEntry;

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.recover.RecoveryEntry;
@@ -18,6 +17,7 @@ import muster.kubernetes.status.SiteSnapshot;
 import muster.sites.K3sCluster;
 import muster.sites.NodeAccessFactory;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /** A registered K3s cluster. Its nodes are known from the API, or from the last time that it responded. */
@@ -43,10 +43,7 @@ public final class RecoverableSite extends RecoverableCluster {
         NodeAccess access = NodeAccessFactory.of(context(), cluster);
         if (access == null || access.throughApi()) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "no-node-access",
-                            "the nodes of %s are unreachable without the Kubernetes API, which needs etcd quorum",
-                            cluster.name()),
+                    SiteError.AGENT_NEEDS_QUORUM.with(cluster.name()),
                     UnregisteredCluster.suggestion(context().registry().nodes(cluster.name()).stream()
                             .filter(KnownNode::server)
                             .map(KnownNode::name)
@@ -67,9 +64,7 @@ public final class RecoverableSite extends RecoverableCluster {
                     .toList();
             if (servers.isEmpty()) {
                 throw new UserException(
-                        ErrorMessage.of(
-                                "no-embedded-etcd", "%s has no known server with embedded etcd", cluster.name()),
-                        UnregisteredCluster.suggestion(List.of()));
+                        SiteError.NO_SERVER_WITH_ETCD.with(cluster.name()), UnregisteredCluster.suggestion(List.of()));
             }
             // Refuses servers that do not belong together. The voters are known.
             new ServerDiscovery(access)

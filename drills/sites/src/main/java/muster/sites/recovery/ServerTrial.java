@@ -4,9 +4,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.postgres.reconcile.TrialServer;
+import muster.sites.error.SiteError;
 
 /** Runs a throw-away server through the servers' script, {@code server.sh}. */
 final class ServerTrial implements TrialServer {
@@ -54,7 +54,7 @@ final class ServerTrial implements TrialServer {
 
     private static void require(Shell.Result result) {
         if (!result.ok()) {
-            throw new ClusterException(ErrorMessage.of("script-failed", "%s", result.errorText()));
+            throw new ClusterException(SiteError.SCRIPT_FAILED.with(result.errorText()));
         }
     }
 }

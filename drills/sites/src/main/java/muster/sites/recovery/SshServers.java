@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.ssh.SshAccess;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 
 /**
@@ -36,17 +36,13 @@ public record SshServers(List<URI> urls, Path configuration) {
         for (URI url : urls) {
             if (!SshAccess.isHost(url.getHost())) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "invalid-host-name", "--servers: ssh cannot use the host name \"%s\"", url.getHost()),
+                        SiteError.INVALID_SSH_HOST_NAME.with(url.getHost()),
                         "use the names from the ssh configuration: --servers db1,db2");
             }
         }
         if (urls.stream().map(URI::getHost).distinct().count() < urls.size()) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "same-server-twice",
-                            "--servers names a host twice; Muster reconciles servers on separate hosts"),
-                    "name each server once: --servers 10.0.0.1,10.0.0.2");
+                    SiteError.SAME_HOST_TWICE.with(), "name each server once: --servers 10.0.0.1,10.0.0.2");
         }
     }
 
@@ -112,8 +108,7 @@ public record SshServers(List<URI> urls, Path configuration) {
         Shell.Result result = shell.run(ShellCommand.of("hostname", "-I"), DEADLINE);
         String address = result.out().strip().split(" ", -1)[0];
         if (!result.ok() || address.isEmpty()) {
-            throw new ClusterException(ErrorMessage.of(
-                    "addresses-unknown", "%s does not report its addresses: %s", host, result.describe()));
+            throw new ClusterException(SiteError.ADDRESSES_UNKNOWN.with(host, result.describe()));
         }
         return address;
     }

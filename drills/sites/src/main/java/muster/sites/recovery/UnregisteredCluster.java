@@ -6,16 +6,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import muster.engine.cluster.Site;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.recover.RecoveryEntry;
 import muster.kubernetes.recover.ServerDiscovery;
 import muster.kubernetes.ssh.SshAccess;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 
 /**
  * A K3s cluster that is not a site. The operator names its servers as in an ssh configuration, and everything else is
@@ -45,13 +45,12 @@ public final class UnregisteredCluster extends RecoverableCluster {
         for (String server : servers) {
             if (!SshAccess.isHost(server)) {
                 throw UserException.usage(
-                        ErrorMessage.of("invalid-host-name", "--servers: invalid host name \"%s\"", server),
+                        SiteError.INVALID_HOST_NAME.with(server),
                         "use the names from the ssh configuration: --servers n1,n2,n3");
             }
             if (servers.indexOf(server) != servers.lastIndexOf(server)) {
                 throw UserException.usage(
-                        ErrorMessage.of("same-server-twice", "--servers names %s twice", server),
-                        "name each server once: --servers n1,n2,n3");
+                        SiteError.SAME_SERVER_TWICE.with(server), "name each server once: --servers n1,n2,n3");
             }
         }
     }

@@ -6,10 +6,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.function.Supplier;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
 import muster.kubernetes.site.FaultPolicy;
+import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that the operator allowed on a site with {@code muster site allow}. */
@@ -98,6 +98,6 @@ public final class SiteFaultPolicy implements FaultPolicy {
 
     private UserException refusal(String why) {
         return new UserException(
-                ErrorMessage.of("drills-not-allowed", "%s", why), Suggestion.of("muster site allow %s", site.name()));
+                SiteError.DRILLS_NOT_ALLOWED.with(why), Suggestion.of("muster site allow %s", site.name()));
     }
 }

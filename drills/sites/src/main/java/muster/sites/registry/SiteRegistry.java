@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.FormatVersion;
-import muster.engine.history.UserException;
 import muster.kubernetes.status.KnownNode;
 import muster.postgres.connection.ServerAddress;
+import muster.sites.error.SiteError;
 
 /** The folder with the registered sites. {@code NAME.json} has a site's configuration, and {@code NAME.nodes.json} its last known nodes. */
 public final class SiteRegistry {
@@ -48,16 +48,11 @@ public final class SiteRegistry {
     public static void requireName(String name) {
         if (!name.matches("[a-z0-9]([a-z0-9.-]{0,40}[a-z0-9])?") || name.endsWith(".nodes")) {
             throw UserException.usage(
-                    ErrorMessage.of(
-                            "invalid-site-name",
-                            "invalid site name \"%s\": use lowercase letters, digits, dots and hyphens",
-                            name),
-                    "muster site add prod --kubeconfig FILE --context NAME");
+                    SiteError.INVALID_SITE_NAME.with(name), "muster site add prod --kubeconfig FILE --context NAME");
         }
         if (name.equals("lab")) {
             throw UserException.usage(
-                    ErrorMessage.of("site-name-reserved", "the name \"lab\" is reserved for the lab"),
-                    "muster site add prod --kubeconfig FILE --context NAME");
+                    SiteError.SITE_NAME_RESERVED.with(), "muster site add prod --kubeconfig FILE --context NAME");
         }
     }
 
@@ -92,7 +87,7 @@ public final class SiteRegistry {
         PlainHosts hosts = entry.hosts();
         if (hosts != null && hosts.postgres().stream().anyMatch(server -> ServerAddress.holdsPassword(server.url()))) {
             throw UserException.usage(
-                    ErrorMessage.of("password-in-file", "%s contains a PostgreSQL password in plain text", entry(name)),
+                    SiteError.PASSWORD_IN_FILE.with(entry(name)),
                     Suggestion.of(
                             "muster site remove %s, change the password, add the site without it, and use PGPASSWORD or ~/.pgpass",
                             name));
@@ -107,11 +102,7 @@ public final class SiteRegistry {
         } catch (NoSuchFileException e) {
             List<String> names = names();
             throw new UserException(
-                    ErrorMessage.of(
-                            "unknown-site",
-                            "no site is named %s%s",
-                            name,
-                            names.isEmpty() ? "" : ". Sites: " + String.join(", ", names)),
+                    SiteError.UNKNOWN_SITE.with(name, names.isEmpty() ? "" : ". Sites: " + String.join(", ", names)),
                     Suggestion.of("muster site add %s --kubeconfig FILE --context NAME", name),
                     e);
         } catch (IOException e) {
@@ -194,7 +185,7 @@ public final class SiteRegistry {
             return Codec.read(type, text);
         } catch (IllegalArgumentException e) {
             throw new UserException(
-                    ErrorMessage.of("site-unreadable", "%s: %s", file, e.getMessage()),
+                    SiteError.SITE_UNREADABLE.with(file, e.getMessage()),
                     "fix that file, or delete it and add the site again",
                     e);
         }
@@ -213,7 +204,7 @@ public final class SiteRegistry {
 
     private static UserException unusable(Path file, IOException error) {
         return new UserException(
-                ErrorMessage.of("file-not-written", "cannot access %s: %s", file, error),
+                SiteError.FILE_NOT_WRITTEN.with(file, error),
                 "make it writable, or set MUSTER_STATE_HOME to another directory",
                 error);
     }

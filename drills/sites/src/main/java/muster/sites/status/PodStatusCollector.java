@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.run.Endpoints;
 import muster.kubernetes.ClusterFacts;

@@ -1,15 +1,17 @@
 package muster.sites.doctor;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import muster.engine.error.UserException;
 import muster.engine.history.Quorum;
-import muster.engine.history.UserException;
 import muster.engine.run.ClusterStatus;
 import muster.etcd.ListedEtcdMember;
+import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.status.HostsStatus;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -96,7 +98,7 @@ final class HostRefusalTest {
     void etcdWithAuthentication_isRefused() {
         ClusterStatus.Finding denied = new ClusterStatus.Finding("reads-denied", false, "authentication is on");
         assertThatThrownBy(() -> refusal.requireReadable(status(true, "follower", List.of(denied))))
-                .hasMessageContaining("authentication is enabled");
+                .satisfies(error(SiteError.SITE_WITH_AUTHENTICATION));
         assertThatCode(() -> refusal.requireReadable(status(true, "no leader", List.of())))
                 .doesNotThrowAnyException();
     }
@@ -110,9 +112,13 @@ final class HostRefusalTest {
                 .as("one that is down")
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> refusal.requireAll("https://e1:2379", listed, List.of("a1", "a2", "a1")))
-                .hasMessageContaining("https://e1:2379 and https://e3:2379 are the same member");
+                .satisfies(error(SiteError.SAME_MEMBER_TWICE)
+                        .with("first", "https://e1:2379")
+                        .with("second", "https://e3:2379"));
         assertThatThrownBy(() -> refusal.requireAll("https://e1:2379", listed, List.of("a1", "a2", "b9")))
-                .hasMessageContaining("https://e3:2379 belongs to a different cluster than https://e1:2379");
+                .satisfies(error(SiteError.MEMBER_OF_ANOTHER_CLUSTER)
+                        .with("url", "https://e3:2379")
+                        .with("other", "https://e1:2379"));
     }
 
     @Test

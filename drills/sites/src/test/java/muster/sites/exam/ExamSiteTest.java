@@ -1,5 +1,6 @@
 package muster.sites.exam;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -7,12 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.ResolvedFault;
+import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.StatusSample;
 import muster.engine.history.StatusSample.Role;
-import muster.engine.history.UserException;
 import muster.sites.OpenCluster;
+import muster.sites.error.SiteError;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +71,9 @@ class ExamSiteTest {
     void etcdThatToleratesNoFailure_isRefused() {
         assertThatExceptionOfType(UserException.class)
                 .isThrownBy(() -> site(1).requireReady())
-                .withMessage("lab has 1 etcd member, and cannot lose any without an outage");
+                .satisfies(error(SiteError.EXAM_EXCEEDS_TOLERANCE)
+                        .with("site", "lab")
+                        .with("count", 1));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.sites.exam;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -9,12 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import muster.engine.cluster.ResolvedFault;
+import muster.engine.error.UserException;
 import muster.engine.exam.Incident;
 import muster.engine.exam.Incident.Kind;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Member;
-import muster.engine.history.UserException;
+import muster.sites.error.SiteError;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +58,10 @@ class SiteIncidentsTest {
 
         assertThatExceptionOfType(UserException.class)
                 .isThrownBy(() -> atLevel(1))
-                .withMessage("no incident of level 1 can happen on lab: not allowed on m1")
+                .satisfies(error(SiteError.NO_INCIDENT_POSSIBLE)
+                        .with("level", 1)
+                        .with("site", "lab")
+                        .with("reason", "not allowed on m1"))
                 .extracting(UserException::remedy)
                 .isEqualTo("muster practice --site lab --level 3");
         assertThat(atLevel(3)).hasSize(3);

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.CodedException;
 import muster.postgres.reconcile.AcknowledgementLookup;
 import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
@@ -98,7 +97,7 @@ final class FullDisks implements ReconcileListener {
                 assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
                 assertThat(journal.tried()).isTrue();
                 break;
-            } catch (ClusterException | UserException e) {
+            } catch (CodedException e) {
                 refusals.add(new Refusal(journal.next(), full, String.valueOf(e.getMessage())));
                 assertThat(refusals).hasSizeLessThan(MOST_REFUSALS);
                 makeSpace();

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.pods.ServerPod;
@@ -55,7 +55,7 @@ final class LosingServerNodeTest {
     private static Shell.Result run(ShellCommand command, Duration deadline) {
         String verb = command.words().getLast();
         if (COPYING.contains(verb) && deadline.compareTo(DAY) < 0) {
-            throw new ClusterException(ErrorMessage.of("test", "%s was killed after %s", verb, deadline));
+            throw new ClusterException(FakeError.FAILED.with("%s was killed after %s".formatted(verb, deadline)));
         }
         return new Shell.Result(0, verb, "");
     }

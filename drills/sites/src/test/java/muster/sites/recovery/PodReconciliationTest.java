@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
-import muster.engine.history.UserException;
+import muster.engine.error.CodedException;
+import muster.engine.error.FakeError;
+import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;
@@ -168,7 +168,7 @@ final class PodReconciliationTest {
                     AcknowledgementLookup.NOBODY,
                     lost -> {
                         throw new UserException(
-                                ErrorMessage.of("test", "pg-0: an operator refuses %s", lost), "make room");
+                                FakeError.FAILED.with("pg-0: an operator refuses %s".formatted(lost)), "make room");
                     },
                     new ReconcileListener() {
                         @Override
@@ -183,7 +183,7 @@ final class PodReconciliationTest {
             while (verification.isEmpty()) {
                 try {
                     verification = Optional.of(reconciliation.run(journal));
-                } catch (ClusterException | UserException e) {
+                } catch (CodedException e) {
                     refusals.add(String.valueOf(e.getMessage()));
                     assertThat(refusals).hasSizeLessThan(20);
                 }

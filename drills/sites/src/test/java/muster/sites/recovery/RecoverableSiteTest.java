@@ -1,5 +1,6 @@
 package muster.sites.recovery;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,10 +13,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Shell;
+import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
-import muster.engine.history.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.status.KnownNode;
 import muster.sites.K3sCluster;
@@ -86,7 +88,7 @@ class RecoverableSiteTest {
         facts.put("n2", "unit k3s\naddresses 10.0.0.2\nauthority ca\nvoter https://10.0.0.2:2380 n2-x\n");
         RecoverableSite site = site();
         assertThatThrownBy(() -> site.servers(access))
-                .hasMessageContaining("n2 runs a separate etcd cluster")
+                .satisfies(error(KubernetesError.SEPARATE_ETCD_CLUSTER).with("host", "n2"))
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refused -> assertThat(refused.remedy())

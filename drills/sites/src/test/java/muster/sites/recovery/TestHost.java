@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.sites.registry.PlainHosts;
 
 /**
@@ -200,7 +200,8 @@ final class TestHost implements AutoCloseable {
                     .start();
             if (!process.waitFor(Math.min(LIMIT_SECONDS, deadline.toSeconds()), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new ClusterException(ErrorMessage.of("test", "%s: no end: %s", name, Files.readString(err)));
+                throw new ClusterException(
+                        FakeError.FAILED.with("%s: no end: %s".formatted(name, Files.readString(err))));
             }
             return new Shell.Result(process.exitValue(), Files.readString(out), Files.readString(err));
         } catch (IOException e) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.ShellCommand;
+import muster.engine.error.ClusterException;
+import muster.engine.error.FakeError;
 import muster.engine.fault.ServerScripts;
-import muster.engine.history.ClusterException;
 
 /**
  * A PostgreSQL server as in a pod of {@code k8s-manifests/postgres}, with the same scripts, in namespaces of its own. Its container starts again when
@@ -191,7 +191,8 @@ final class TestPod implements AutoCloseable {
                         .start();
                 if (!process.waitFor(Math.min(LIMIT_SECONDS, deadline.toSeconds()), TimeUnit.SECONDS)) {
                     process.destroyForcibly();
-                    throw new ClusterException(ErrorMessage.of("test", "%s: no end: %s", name, Files.readString(err)));
+                    throw new ClusterException(
+                            FakeError.FAILED.with("%s: no end: %s".formatted(name, Files.readString(err))));
                 }
                 return new Shell.Result(process.exitValue(), Files.readString(out), Files.readString(err));
             } finally {

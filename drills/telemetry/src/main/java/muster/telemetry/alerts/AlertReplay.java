@@ -19,11 +19,11 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import muster.engine.command.ErrorMessage;
+import muster.engine.error.UserException;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
-import muster.engine.history.UserException;
 import muster.engine.report.Report;
+import muster.telemetry.error.TelemetryError;
 import muster.telemetry.metrics.SampleSet;
 
 /**
@@ -67,11 +67,7 @@ public final class AlertReplay {
     private static Interval broken(Evidence evidence) {
         Interval fault = evidence.faultWindow()
                 .orElseThrow(() -> new UserException(
-                        ErrorMessage.of(
-                                "no-fault-in-run",
-                                "no fault was injected in %s",
-                                evidence.facts().run()),
-                        "muster runs list"));
+                        TelemetryError.NO_FAULT_IN_RUN.with(evidence.facts().run()), "muster runs list"));
         long recovery = evidence.faults().stream()
                 .map(Evidence.FaultRecord::recovered)
                 .filter(Objects::nonNull)
@@ -246,19 +242,11 @@ public final class AlertReplay {
                 return text;
             }
             throw new UserException(
-                    ErrorMessage.of(
-                            "rules-rejected",
-                            "promtool rejects these rules: %s",
-                            text.strip().lines().reduce("", (one, last) -> last)),
+                    TelemetryError.RULES_REJECTED.with(text.strip().lines().reduce("", (one, last) -> last)),
                     "promtool check rules FILE");
         } catch (IOException e) {
             throw new UserException(
-                    ErrorMessage.of(
-                            "program-missing",
-                            "promtool, which evaluates the rules, cannot be started: %s",
-                            e.getMessage()),
-                    "apt-get install prometheus",
-                    e);
+                    TelemetryError.PROGRAM_MISSING.with(e.getMessage()), "apt-get install prometheus", e);
         }
     }
 }

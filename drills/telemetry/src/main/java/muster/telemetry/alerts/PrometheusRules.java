@@ -12,10 +12,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ForeignText;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.telemetry.error.TelemetryError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +92,7 @@ public record PrometheusRules(RuleSet rules, PrometheusIntervals intervals) {
 
     private static UserException invalidResponse(URI server, String why, @Nullable Throwable cause) {
         return new UserException(
-                ErrorMessage.of("not-prometheus", "%s does not answer like a Prometheus server: %s", server, why),
+                TelemetryError.NOT_PROMETHEUS.with(server, why),
                 Suggestion.of("curl %s", server.resolve("/api/v1/rules")),
                 cause);
     }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import muster.engine.command.ErrorMessage;
 import muster.engine.command.Suggestion;
-import muster.engine.history.UserException;
+import muster.engine.error.UserException;
+import muster.telemetry.error.TelemetryError;
 
 /** Groups of recording and alerting rules, with the structure of a Prometheus rule file. */
 public final class RuleSet {
@@ -43,23 +43,19 @@ public final class RuleSet {
                 JsonNode found = read.has("spec") ? read.path("spec").path("groups") : read.path("groups");
                 if (!found.isArray()) {
                     throw UserException.usage(
-                            ErrorMessage.of("no-rules", "%s has no rule groups", path),
-                            Suggestion.of("promtool check rules %s", path));
+                            TelemetryError.NO_RULES.with(path), Suggestion.of("promtool check rules %s", path));
                 }
                 found.forEach(groups::add);
             } catch (JsonProcessingException e) {
                 throw UserException.usage(
-                        ErrorMessage.of(
-                                "rules-unreadable",
-                                "%s:%d:%d: not YAML",
+                        TelemetryError.RULES_NOT_YAML.with(
                                 path,
                                 e.getLocation().getLineNr(),
                                 e.getLocation().getColumnNr()),
                         Suggestion.of("promtool check rules %s", path));
             } catch (IOException e) {
                 throw UserException.usage(
-                        ErrorMessage.of("rules-unreadable", "%s cannot be read: %s", path, e.getMessage()),
-                        "use a Prometheus rule file");
+                        TelemetryError.RULES_UNREADABLE.with(path, e.getMessage()), "use a Prometheus rule file");
             }
         }
         return new RuleSet(groups);

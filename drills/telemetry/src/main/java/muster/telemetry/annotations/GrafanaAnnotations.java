@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Codec;
 import muster.engine.history.Event;
-import muster.engine.history.ForeignText;
 import muster.engine.history.JournalEntry;
 import org.jspecify.annotations.Nullable;
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.ClusterException;
+import muster.engine.error.ClusterException;
 import muster.engine.history.Codec;
 import muster.engine.history.Interval;
 import muster.engine.history.Member;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.check.Quantities;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Codec;
-import muster.engine.history.ForeignText;
 
 /**
  * Converts a timeline to the log format of ShiViz: a regular expression for the lines, an empty line, and two lines for each event. The

@@ -7,7 +7,7 @@ import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import muster.engine.history.Interval;
 import muster.engine.history.Passwords;
 import org.jspecify.annotations.Nullable;

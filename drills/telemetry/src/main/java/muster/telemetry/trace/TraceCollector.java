@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.history.ForeignText;
+import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

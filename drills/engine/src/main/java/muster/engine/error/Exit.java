@@ -1,4 +1,4 @@
-package muster.cli.context;
+package muster.engine.error;
 
 /** Exit codes that do not depend on a run's findings. The findings determine {@code 0 1 2 4 129 130 143}. */
 public final class Exit {

@@ -1,32 +1,23 @@
-package muster.engine.history;
+package muster.engine.error;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
-import java.util.Optional;
-import muster.engine.command.ErrorMessage;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error that the user must resolve: a mistyped argument, a missing program, a file that cannot be written. It is shown as one line with
- * the next command to type, without a stack trace.
+ * An error that the user must resolve: a mistyped argument, a missing program, a file that cannot be written.
  */
-public final class UserException extends RuntimeException {
+public final class UserException extends CodedException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String code;
+    /** Shells add this to the number of the signal that ended a program. */
+    private static final int SIGNALS = 128;
 
     private final Suggestion remedy;
 
-    private final Kind kind;
-
-    private final transient Event.@Nullable Interrupted interruption;
-
-    private enum Kind {
-        BLOCKED,
-        USAGE,
-        UNRECOVERED
-    }
+    private final int exit;
 
     /**
      * @param message what is wrong, and where
@@ -42,7 +33,7 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public UserException(ErrorMessage message, @CompileTimeConstant String remedy, @Nullable Throwable cause) {
-        this(message, Suggestion.of(remedy), cause, Kind.BLOCKED, null);
+        this(message, Suggestion.of(remedy), cause, Exit.COULD_NOT_START);
     }
 
     /**
@@ -59,30 +50,23 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public UserException(ErrorMessage message, Suggestion remedy, @Nullable Throwable cause) {
-        this(message, remedy, cause, Kind.BLOCKED, null);
+        this(message, remedy, cause, Exit.COULD_NOT_START);
     }
 
-    private UserException(
-            ErrorMessage message,
-            Suggestion remedy,
-            @Nullable Throwable cause,
-            Kind kind,
-            Event.@Nullable Interrupted interruption) {
-        super(ForeignText.visible(message.text()), cause);
-        this.code = message.code();
+    private UserException(ErrorMessage message, Suggestion remedy, @Nullable Throwable cause, int exit) {
+        super(message, cause);
         this.remedy = remedy;
-        this.kind = kind;
-        this.interruption = interruption;
+        this.exit = exit;
     }
 
     /** Creates the error for invalid input: exit code 64 instead of 3. */
     public static UserException usage(ErrorMessage message, @CompileTimeConstant String remedy) {
-        return new UserException(message, Suggestion.of(remedy), null, Kind.USAGE, null);
+        return new UserException(message, Suggestion.of(remedy), null, Exit.USAGE);
     }
 
     /** Creates the error for invalid input: exit code 64 instead of 3. */
     public static UserException usage(ErrorMessage message, Suggestion remedy) {
-        return new UserException(message, remedy, null, Kind.USAGE, null);
+        return new UserException(message, remedy, null, Exit.USAGE);
     }
 
     /**
@@ -91,7 +75,7 @@ public final class UserException extends RuntimeException {
      * @param cause shown with {@code --debug}
      */
     public static UserException unrecovered(ErrorMessage message, Suggestion remedy, @Nullable Throwable cause) {
-        return new UserException(message, remedy, cause, Kind.UNRECOVERED, null);
+        return new UserException(message, remedy, cause, Exit.UNRECOVERED);
     }
 
     /**
@@ -105,39 +89,27 @@ public final class UserException extends RuntimeException {
     }
 
     /**
-     * Creates the error for a signal that arrived before anything was changed; the exit code is the signal's.
+     * Creates the error for a signal that arrived before anything was changed.
      *
+     * @param exit the signal's exit code
      * @param cause shown with {@code --debug}
      */
     public static UserException interrupted(
-            ErrorMessage message, Suggestion remedy, Event.Interrupted interruption, @Nullable Throwable cause) {
-        return new UserException(message, remedy, cause, Kind.BLOCKED, interruption);
+            ErrorMessage message, Suggestion remedy, int exit, @Nullable Throwable cause) {
+        return new UserException(message, remedy, cause, exit);
     }
 
-    /**
-     * Creates the error for a signal that arrived before anything was changed; the exit code is the signal's.
-     *
-     * @param cause shown with {@code --debug}
-     */
-    public static UserException interrupted(
-            ErrorMessage message,
-            @CompileTimeConstant String remedy,
-            Event.Interrupted interruption,
-            @Nullable Throwable cause) {
-        return interrupted(message, Suggestion.of(remedy), interruption, cause);
+    @Override
+    public int exit() {
+        return exit;
     }
 
-    /** The signal that prevented the start; empty if the cause was another. */
-    public Optional<Event.Interrupted> interruption() {
-        return Optional.ofNullable(interruption);
+    /** True if a signal prevented the start. */
+    public boolean signalled() {
+        return exit > SIGNALS;
     }
 
-    /** The code of the message: {@link ErrorMessage#code()}. */
-    public String code() {
-        return code;
-    }
-
-    /** What to do next, such as the command to type. */
+    @Override
     public String remedy() {
         return ForeignText.visible(remedy.text());
     }
@@ -149,16 +121,16 @@ public final class UserException extends RuntimeException {
 
     /** True if the input was invalid (exit code 64); false if it was valid but could not be processed (exit code 3). */
     public boolean usage() {
-        return kind == Kind.USAGE;
+        return exit == Exit.USAGE;
     }
 
     /** True if a fault is not recovered (exit code 4). */
     public boolean unrecovered() {
-        return kind == Kind.UNRECOVERED;
+        return exit == Exit.UNRECOVERED;
     }
 
     /** Returns the same error with another remedy. */
     public UserException withRemedy(Suggestion other) {
-        return new UserException(new ErrorMessage(code, String.valueOf(getMessage())), other, this, kind, interruption);
+        return new UserException(error(), other, this, exit);
     }
 }

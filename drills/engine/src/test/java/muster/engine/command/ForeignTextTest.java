@@ -1,4 +1,4 @@
-package muster.engine.history;
+package muster.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

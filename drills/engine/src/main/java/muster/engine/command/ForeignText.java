@@ -1,4 +1,4 @@
-package muster.engine.history;
+package muster.engine.command;
 
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -1,0 +1,158 @@
+package muster.cli.context;
+
+import muster.engine.error.ErrorTemplate;
+
+/** The errors of the commands and their flags. Where no code is given, it follows from the name. */
+public enum CliError implements ErrorTemplate {
+    ADDRESS_IN_USE("cannot listen on {host}:{port}: {reason}"),
+    ANOTHER_CLUSTER("the reconciliation {name} belongs to other servers"),
+    BLAST_RADIUS_NOT_CONFIRMED(
+            "{drill} exceeds the fault tolerance of {site}. To confirm, type the site's name{typed}"),
+    CERTIFICATE_WITHOUT_AUTHORITY("{dashes}cert needs {dashes}cacert"),
+    HTTPS_WITHOUT_AUTHORITY("certificate-without-authority", "https endpoints need {dashes}cacert"),
+    CERTIFICATE_WITHOUT_ENDPOINTS("--cacert, --cert and --key need --endpoints"),
+    CERTIFICATE_WITHOUT_KEY("{dashes}cert and {dashes}key must be given together"),
+    DATA_LOSS_NOT_ACCEPTED(
+            "{count} {items} cannot be saved, and the loss was not accepted. The server's data was not changed."),
+    DELETION_NOT_CONFIRMED("the copy {copy} of {server} was not deleted, because it was not confirmed"),
+    DIFFERENT_CLIENT_PORTS("--etcd: all members must use the same client port"),
+    DIRECTORY_NOT_WRITABLE("--metrics-file: {folder} is not a writable directory"),
+    DRILL_NEEDS_K3S("{drill} needs K3s, and cannot be rehearsed in the lab"),
+    EXAM_EVIDENCE_MISSING("this exam cannot be graded again: {reason}"),
+    EXAM_LEFT_OPEN("{site} is not healthy after the exam: {reason}"),
+    EXAM_UNREADABLE("{file} cannot be read"),
+    NOT_AN_EXAM_RESULT("exam-unreadable", "{file} is not the result of an exam: {reason}"),
+    FAILURE_NEEDS_MUSTER("a person cannot end the failure of {drill} in the lab"),
+    FILE_EXISTS("{file} already exists"),
+    FILE_NOT_WRITTEN("cannot write {file}: {reason}"),
+    FOLDER_NOT_WRITTEN("file-not-written", "cannot write to {folder}: {reason}"),
+    K3S_FLAGS_NEED_K3S("flag-needs-another", "--k3s-program and --k3s-images need --k3s"),
+    SERVE_METRICS_NEEDS_WATCH("flag-needs-another", "--serve-metrics needs --watch"),
+    SSH_NEEDS_SERVERS("flag-needs-another", "--ssh needs --servers"),
+    STATEFULSET_NEEDS_SITE("flag-needs-another", "--statefulset needs --site"),
+    CLUSTER_FLAGS_WITH_HOST_FLAGS(
+            "flags-exclude-each-other",
+            "--kubeconfig, --context and --agent cannot be combined with --etcd and --postgres"),
+    RULES_WITH_PROMETHEUS("flags-exclude-each-other", "--rules and --prometheus cannot be combined"),
+    SITE_WITH_FOR("flags-exclude-each-other", "--site and --for cannot be combined"),
+    SITE_WITH_CLUSTER_FLAGS(
+            "flags-exclude-each-other", "--site cannot be combined with --kubeconfig, --context, --ssh or --agent"),
+    SITE_WITH_SERVERS("flags-exclude-each-other", "--site cannot be combined with --servers or --ssh"),
+    SSH_WITH_AGENT("flags-exclude-each-other", "--ssh and --agent cannot be combined"),
+    THROUGHPUT_WITH_SITE(
+            "flags-exclude-each-other",
+            "--throughput runs for 5 s in the lab, and cannot be combined with --site or --for"),
+    LAB_FLAGS_WITH_OTHER(
+            "flags-exclude-each-other",
+            "--timers, --etcd, --postgres, --disk-limit and --clocks cannot be combined with {flag}"),
+    SITE_WITH_ENDPOINTS("flags-exclude-each-other", "a site cannot be combined with --endpoints or --servers"),
+    HOST_NAME_UNRESOLVED("{flag}: cannot resolve the host name {host}"),
+    HOST_WITHOUT_STORE("plain hosts need --etcd or --postgres"),
+    INTERNAL_ERROR("{reason}"),
+    INTERRUPTED("interrupted: {state}"),
+    SERVER_ADDRESS_REJECTED("invalid-address", "{flag}: {address}: {reason}"),
+    ENDPOINT_MALFORMED("invalid-address", "{flag}: invalid address {endpoint}: {reason}"),
+    INVALID_MONITORING_ADDRESS(
+            "invalid-address", "{flag}: invalid address {address}; expected an address such as {example}"),
+    INVALID_ENDPOINT("invalid-address", "{flag}: invalid address {endpoint}; expected http://host:port"),
+    INVALID_SERVER_ADDRESS(
+            "invalid-address", "{flag}: invalid address {address}; expected postgresql://user@host:port/database"),
+    SERVER_ADDRESS_MALFORMED("invalid-address", "{flag}: invalid address: {reason}"),
+    INVALID_LISTEN_ADDRESS("invalid-address", "--serve-metrics: invalid address {address}; expected host:port"),
+    INVALID_DURATION("{flag}: {value} is not a duration such as 15s or 1m"),
+    INVALID_OBSERVATION_LENGTH("invalid-duration", "--for: {value} is not a duration between 1s and 30m"),
+    INVALID_TIMEOUT("invalid-duration", "--timeout: {value} is not a duration up to 1m"),
+    INVALID_HOST_NAME("{flag}: invalid host name in {address}"),
+    INVALID_HOURS("--hours: {value} is not a time range"),
+    INVALID_PERCENTAGE("--slo: {value} is not a percentage above 0 and below 100"),
+    INVALID_UNIT_NAME("{flag}: invalid systemd unit name \"{unit}\""),
+    INVALID_WEEK("--week: {value} is not a week"),
+    LAB_HAS_ANOTHER_SHAPE("the running lab has {running}, not {requested}"),
+    LAB_IS_K3S("the running lab is a K3s cluster, site {site}"),
+    LAB_NOT_STARTED("cannot start a lab in {folder}: {reason}"),
+    NO_DRILL_GIVEN("name a drill, or a directory for all pages"),
+    NO_EXAM("there is no exam to check"),
+    NO_LAB_NO_SITE("no lab is up and no --site was given. Sites: {sites}"),
+    ONLY_KUBECONFIG_FOUND(
+            "no-lab-no-site",
+            "no lab is up and no --site or --context was given. {file} has the context {context} ({server})"),
+    NO_PAGE_FOR_THIS_SITE("{drill} needs K3s, and has no page for {site}"),
+    NO_PAGES("there is no runbook page to check"),
+    NO_RUNS_GIVEN("name the runs that measured the options"),
+    NO_SERVERS_GIVEN("name the servers of the cluster, or its site: --servers or --site"),
+    SITE_WITHOUT_SERVERS(
+            "no-servers-given",
+            "a K3s cluster needs --kubeconfig and --context; plain hosts need --etcd or --postgres"),
+    NO_SUCH_DIRECTORY("--notes: {folder} is not a folder"),
+    NO_UNTRIED_SALVAGE("there is no untested salvage"),
+    LEVEL_OUT_OF_RANGE("number-out-of-range", "--level: {value} is not between 1 and {max}"),
+    MINUTES_OUT_OF_RANGE("number-out-of-range", "--minutes: {value} is not between 1 and {max}"),
+    TASK_OUT_OF_RANGE("number-out-of-range", "--task: {value} is not between 1 and {max}"),
+    WINDOW_OUT_OF_RANGE("number-out-of-range", "--window-days: {value} is not between 1 and {max}"),
+    ONE_SITE_ONLY("--site: only muster status accepts several sites"),
+    STATEFULSET_NEEDS_ONE_SITE("one-site-only", "--statefulset needs exactly one --site"),
+    OPEN_FAULTS("a drill has left faults open"),
+    OUT_OF_MEMORY("{reason}"),
+    PACKAGES_MISSING("the lab cannot start without these packages"),
+    PAGE_COMMAND_FAILS("{node}: a command of the page fails before any fault: {command}: {reason}"),
+    PAGE_NEEDS_VALUES("a command of the page has a placeholder that you must replace: {command}"),
+    PAGE_UNREADABLE("{page} cannot be read as text"),
+    PASSWORD_IN_ADDRESS("{flag}: an address must not contain a password"),
+    PASSWORD_IN_SERVER_ADDRESS(
+            "password-in-address", "{flag}: an address must not contain a password, because other users can see it"),
+    PASSWORD_IN_ENDPOINT("password-in-address", "{flag}: an etcd address must not contain a user or password"),
+    PODS_NEED_K3S("--statefulset needs a K3s cluster; {site} consists of plain hosts"),
+    POWER_CYCLE_NEEDS_TERMINAL("{drill} asks you to power a node off and on, which needs an interactive terminal"),
+    PROGRAM_NOT_STARTED("cannot run {program}: {reason}"),
+    RECONCILIATION_INCOMPLETE("the reconciliation of {loser} is incomplete: {reason}"),
+    ANOTHER_RECONCILIATION_INCOMPLETE(
+            "reconciliation-incomplete", "another reconciliation is incomplete: that of {loser}"),
+    RECOVERY_INCOMPLETE("the recovery of {site} is incomplete: {reason}"),
+    RECOVERY_NOT_CONFIRMED(
+            "the recovery stops the cluster and rebuilds it from one server. To confirm, type {site}{typed}"),
+    REHEARSAL_NEEDS_TERMINAL(
+            "Muster cannot cause the failure of {drill} on plain hosts; you do it yourself, which needs an interactive terminal"),
+    REPORT_UNREADABLE("{file}: {reason}"),
+    REWIND_NOT_CONFIRMED("the reconciliation rewinds {loser}. To confirm, type its name{typed}. Nothing was changed."),
+    RUN_WITHOUT_REPORT("{run} has no report"),
+    SAME_STORE_TWICE("both stores are the same"),
+    SITE_EXISTS("site {site} already exists"),
+    SITE_NAME_RESERVED("the name {site} is reserved for the K3s lab"),
+    SITE_NOT_ADDED("cannot add {site}: {reason}"),
+    TERMINAL_NEEDED("{command} needs a terminal"),
+    WINNER_NEEDS_TERMINAL("terminal-needed", "--winner is missing, and there is no terminal to ask"),
+    PRACTICE_NEEDS_TERMINAL("terminal-needed", "muster practice needs a terminal"),
+    TWO_MEMBERS_ON_ONE_HOST("{flag}: two members on host {node}; Muster supports one per host"),
+    UNKNOWN_CHECK("this run has no check {check}. Its checks: {checks}"),
+    UNKNOWN_HOST("--host: no URL has the host {host}"),
+    UNKNOWN_ITEM("no item is called {item}. The items: {items}"),
+    UNKNOWN_NODE("{site} has no node {node}. Nodes: {nodes}"),
+    UNKNOWN_SERVER("--lost: {node} is not one of the servers"),
+    UNKNOWN_SITE("no site is named {site}; a cluster that has lost quorum can be recovered without a site"),
+    UNKNOWN_STORE("--store: {store} is not etcd or postgres"),
+    UNKNOWN_WINNER("{winner} is not one of the two primaries, {first} and {second}"),
+    USAGE("{reason}");
+
+    private final String code;
+    private final String text;
+
+    CliError(String text) {
+        this.code = ErrorTemplate.codeOf(name());
+        this.text = text;
+    }
+
+    CliError(String code, String text) {
+        this.code = code;
+        this.text = text;
+    }
+
+    @Override
+    public String code() {
+        return code;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+}

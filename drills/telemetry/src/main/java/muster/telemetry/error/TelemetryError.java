@@ -1,0 +1,37 @@
+package muster.telemetry.error;
+
+import muster.engine.error.ErrorTemplate;
+
+/** The errors of replaying alert rules. Where no code is given, it follows from the name. */
+public enum TelemetryError implements ErrorTemplate {
+    NO_FAULT_IN_RUN("no fault was injected in {run}"),
+    NO_RULES("{file} has no rule groups"),
+    NOT_PROMETHEUS("{server} does not answer like a Prometheus server: {reason}"),
+    PROGRAM_MISSING("promtool, which evaluates the rules, cannot be started: {reason}"),
+    RULES_REJECTED("promtool rejects these rules: {reason}"),
+    RULES_UNREADABLE("{file} cannot be read: {reason}"),
+    RULES_NOT_YAML("rules-unreadable", "{file}:{line}:{column}: not YAML");
+
+    private final String code;
+    private final String text;
+
+    TelemetryError(String text) {
+        this.code = ErrorTemplate.codeOf(name());
+        this.text = text;
+    }
+
+    TelemetryError(String code, String text) {
+        this.code = code;
+        this.text = text;
+    }
+
+    @Override
+    public String code() {
+        return code;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+}
