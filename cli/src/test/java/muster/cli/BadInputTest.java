@@ -102,6 +102,22 @@ class BadInputTest {
     }
 
     @Test
+    void folderThatCannotBeCreated_isNoInternalError() throws Exception {
+        Path file = Files.createFile(folder.resolve("notes"));
+
+        Typed typed = muster(List.of("log", "--out", file.resolve("2026").toString()));
+
+        assertThat(typed.exit()).as(typed.err()).isEqualTo(Exit.COULD_NOT_START);
+        assertThat(oneLine(typed.err())).contains("Not a directory").endsWith("next: ls -ld %s ".formatted(file));
+    }
+
+    @Test
+    void errorAsJson_hasItsCodeAndArguments() throws Exception {
+        assertThat(muster(List.of("exam", "--minutes", "61", "-o", "json")).out())
+                .contains("\"code\":\"number-out-of-range\",\"arguments\":{\"value\":\"61\",\"max\":\"60\"}");
+    }
+
+    @Test
     void misspelledKey_isReportedWithLineAndNearestKey() throws Exception {
         Path file = write(DRILL.replace("fault: kill", "faullt: kill"));
         refused(List.of("plan", file.toString()), 64, file + ":8:", "");

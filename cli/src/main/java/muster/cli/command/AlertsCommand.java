@@ -1,5 +1,6 @@
 package muster.cli.command;
 
+import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -119,11 +120,7 @@ public final class AlertsCommand implements Callable<Integer> {
             return new AlertReplay(asked.rules(), asked.intervals(), report, RunMetrics.samples(report, run), folder)
                     .findings();
         } finally {
-            try (Stream<Path> left = Files.walk(folder)) {
-                for (Path each : left.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
+            Folders.delete(folder);
         }
     }
 

@@ -142,7 +142,7 @@ public final class RunbookCommand implements Callable<Integer> {
 
     private static UserException unwritable(RunbookFolder folder, IOException cause) {
         return new UserException(
-                CliError.FOLDER_NOT_WRITTEN.with(folder.path(), cause.getMessage()),
+                CliError.FOLDER_NOT_WRITTEN.with(folder.path(), cause),
                 "muster runbook --out /tmp/runbooks",
                 cause);
     }

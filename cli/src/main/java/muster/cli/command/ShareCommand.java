@@ -1,5 +1,6 @@
 package muster.cli.command;
 
+import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -108,11 +109,7 @@ public final class ShareCommand implements Callable<Integer> {
         try {
             return new SharedReport(shared, scratch).page(machine());
         } finally {
-            try (Stream<Path> left = Files.walk(scratch)) {
-                for (Path each : left.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
+            Folders.delete(scratch);
         }
     }
 
@@ -132,7 +129,7 @@ public final class ShareCommand implements Callable<Integer> {
             PageFile.put(file.toAbsolutePath(), page);
         } catch (IOException e) {
             throw new UserException(
-                    CliError.FILE_NOT_WRITTEN.with(file, e.getMessage()), "muster share --out /tmp/report.html", e);
+                    CliError.FILE_NOT_WRITTEN.with(file, e), "muster share --out /tmp/report.html", e);
         }
     }
 }

@@ -84,7 +84,7 @@ public final class TimelineCommand implements Callable<Integer> {
             Files.writeString(file, ShivizLog.of(timeline));
         } catch (IOException e) {
             throw new UserException(
-                    CliError.FILE_NOT_WRITTEN.with(file, e.getMessage()),
+                    CliError.FILE_NOT_WRITTEN.with(file, e),
                     Suggestion.of("muster timeline %s --shiviz /tmp/run.log", chosen.name()),
                     e);
         }

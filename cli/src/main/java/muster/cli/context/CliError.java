@@ -24,6 +24,7 @@ public enum CliError implements ErrorTemplate {
     NOT_AN_EXAM_RESULT("exam-unreadable", "{file} is not the result of an exam: {reason}"),
     FAILURE_NEEDS_MUSTER("a person cannot end the failure of {drill} in the lab"),
     FILE_EXISTS("{file} already exists"),
+    FILE_INACCESSIBLE("cannot access {file}: {reason}"),
     FILE_NOT_WRITTEN("cannot write {file}: {reason}"),
     FOLDER_NOT_WRITTEN("file-not-written", "cannot write to {folder}: {reason}"),
     K3S_FLAGS_NEED_K3S("flag-needs-another", "--k3s-program and --k3s-images need --k3s"),

@@ -1,5 +1,11 @@
 package muster.cli.context;
 
+import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
+import muster.engine.error.FileErrors;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -81,12 +87,25 @@ public final class ErrorReporter
 
     @Override
     public int handleExecutionException(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
-        if (!(e instanceof CodedException coded)) {
-            return defect(e);
+        return e instanceof CodedException coded
+                ? report(coded)
+                : FileErrors.of(e).map(failure -> report(inaccessible(failure))).orElseGet(() -> defect(e));
+    }
+
+    /** A file that a command cannot use is a problem of this machine or of a flag, not an internal error. */
+    private static UserException inaccessible(FileSystemException failure) {
+        Path existing = Path.of(failure.getFile()).toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
+        return new UserException(
+                CliError.FILE_INACCESSIBLE.with(failure.getFile(), failure), Suggestion.of("ls -ld %s", existing), failure);
+    }
+
+    private int report(CodedException coded) {
         printError(coded.error(), coded.remedy(), coded.exit());
         if (debug) {
-            e.printStackTrace(terminal.err());
+            coded.printStackTrace(terminal.err());
         }
         return coded.exit();
     }

@@ -52,7 +52,7 @@ public final class InteractiveProgram {
         } catch (IOException e) {
             String name = program.command().getFirst();
             throw new UserException(
-                    CliError.PROGRAM_NOT_STARTED.with(name, e.getMessage()), Suggestion.of("install %s", name), e);
+                    CliError.PROGRAM_NOT_STARTED.with(name, e), Suggestion.of("install %s", name), e);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class Launcher {
             var _ = InteractiveProgram.run(command);
         } catch (IOException e) {
             throw new UserException(
-                    CliError.LAB_NOT_STARTED.with(context.state().path(), e.getMessage()),
+                    CliError.LAB_NOT_STARTED.with(context.state().path(), e),
                     "set MUSTER_STATE_HOME to a folder that you can write",
                     e);
         }

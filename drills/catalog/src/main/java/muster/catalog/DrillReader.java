@@ -102,7 +102,7 @@ public final class DrillReader {
             return Files.readAllBytes(path);
         } catch (IOException e) {
             throw new UserException(
-                    CatalogError.FILE_UNREADABLE.with(path, e.getMessage()),
+                    CatalogError.FILE_UNREADABLE.with(path, e),
                     Suggestion.of("check its permissions: ls -l %s", path),
                     e);
         }

@@ -229,7 +229,7 @@ record Credentials(
                     EtcdError.PERMISSION_DENIED.with(file), "run as a user who may read it (on K3s: root)", error);
         }
         return new UserException(
-                EtcdError.FILE_UNREADABLE.with(file, error.getMessage()),
+                EtcdError.FILE_UNREADABLE.with(file, error),
                 Suggestion.of("use a file that contains %s", Suggestion.of(what)),
                 error);
     }

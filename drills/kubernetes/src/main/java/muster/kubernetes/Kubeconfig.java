@@ -97,7 +97,7 @@ public final class Kubeconfig {
                             .toString();
         } catch (IOException e) {
             throw new UserException(
-                    KubernetesError.CERTIFICATE_UNREADABLE.with(file, e.getMessage()),
+                    KubernetesError.CERTIFICATE_UNREADABLE.with(file, e),
                     Suggestion.of("kubectl --kubeconfig %s --context %s version", file, context),
                     e);
         }

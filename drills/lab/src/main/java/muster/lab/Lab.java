@@ -360,7 +360,7 @@ public final class Lab {
             return Codec.read(LabFacts.class, Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(
-                    LabError.DESCRIPTION_UNREADABLE.with(file, e.getMessage()),
+                    LabError.DESCRIPTION_UNREADABLE.with(file, e),
                     Suggestion.of("if no lab is up, delete it: rm %s", file),
                     e);
         }

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -247,23 +248,12 @@ public record LabFolder(Path path) {
         }
         try {
             if (Files.isSymbolicLink(relays())) {
-                deleteAll(Files.readSymbolicLink(relays()));
+                Folders.delete(Files.readSymbolicLink(relays()));
             }
-            deleteAll(path);
+            Folders.delete(path);
         } catch (IOException | UncheckedIOException e) {
             throw new UserException(
                     LabError.FOLDER_NOT_DELETED.with(path, e), "delete it as the user who started the lab", e);
-        }
-    }
-
-    private static void deleteAll(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 

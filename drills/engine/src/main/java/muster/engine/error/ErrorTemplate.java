@@ -1,5 +1,7 @@
 package muster.engine.error;
 
+import java.util.Objects;
+import java.util.Collection;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +38,7 @@ public interface ErrorTemplate extends Serializable {
     /**
      * Creates the message.
      *
-     * @param values one for each of {@link #parameters()}; null appears as "null"
+     * @param values one for each of {@link #parameters()}; null appears as "null", an exception as its reason
      * @throws IllegalArgumentException if there are more or fewer values
      */
     default ErrorMessage with(@Nullable Object... values) {
@@ -46,9 +48,18 @@ public interface ErrorTemplate extends Serializable {
         }
         Map<String, String> arguments = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {
-            arguments.put(names.get(i), String.valueOf(values[i]));
+            arguments.put(
+                    names.get(i),
+                    values[i] instanceof Throwable error ? reason(error, arguments.values()) : String.valueOf(values[i]));
         }
         return new ErrorMessage(this, arguments);
+    }
+
+    /** Names the file of a failed file operation, unless the message has named it already. */
+    private static String reason(Throwable error, Collection<String> named) {
+        return FileErrors.of(error)
+                .map(failure -> (named.contains(failure.getFile()) ? "" : failure.getFile() + ": ") + FileErrors.reason(failure))
+                .orElseGet(() -> Objects.requireNonNullElseGet(error.getMessage(), error::toString));
     }
 
     /** Converts the name of a constant to a code: {@code NO_LAB} to {@code no-lab}. */

@@ -93,7 +93,7 @@ public final class Ledger implements AutoCloseable {
             return new Ledger(ChecksummedLog.open(path));
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.LEDGER_NOT_WRITTEN.with(path, e.getMessage()),
+                    EngineError.LEDGER_NOT_WRITTEN.with(path, e),
                     "make the folder writable, or set MUSTER_STATE_HOME to another one",
                     e);
         }
@@ -138,7 +138,7 @@ public final class Ledger implements AutoCloseable {
                     .map(json -> Codec.read(Line.class, json))
                     .toList();
         } catch (IOException e) {
-            throw new UserException(EngineError.LEDGER_UNREADABLE.with(path, e.getMessage()), "make it readable", e);
+            throw new UserException(EngineError.LEDGER_UNREADABLE.with(path, e), "make it readable", e);
         }
     }
 

@@ -99,7 +99,7 @@ public final class StepLog<L> implements AutoCloseable {
             return steps;
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.STEP_LOG_NOT_CREATED.with(folder, e.getMessage()),
+                    EngineError.STEP_LOG_NOT_CREATED.with(folder, e),
                     "free disk space there, or set MUSTER_STATE_HOME to another folder",
                     e);
         }
@@ -125,7 +125,7 @@ public final class StepLog<L> implements AutoCloseable {
             write(line);
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e.getMessage()),
+                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e),
                     "free disk space there",
                     e);
         }

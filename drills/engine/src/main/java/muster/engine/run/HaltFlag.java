@@ -67,7 +67,7 @@ public record HaltFlag(StateFolder state) {
 
     private UserException unwritable(IOException cause) {
         return new UserException(
-                EngineError.HALT_FLAG_NOT_CHANGED.with(state.halted(), cause.getMessage()),
+                EngineError.HALT_FLAG_NOT_CHANGED.with(state.halted(), cause),
                 "make the folder writable, or set MUSTER_STATE_HOME to another one",
                 cause);
     }

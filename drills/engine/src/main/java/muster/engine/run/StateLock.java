@@ -45,7 +45,7 @@ public final class StateLock implements AutoCloseable {
             return lock;
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.STATE_NOT_LOCKED.with(state.drillLock(), e.getMessage()),
+                    EngineError.STATE_NOT_LOCKED.with(state.drillLock(), e),
                     "make it writable, or set MUSTER_STATE_HOME to another folder",
                     e);
         }

@@ -1,5 +1,8 @@
 package muster.engine.error;
 
+import java.nio.file.AccessDeniedException;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.entry;
@@ -24,6 +27,18 @@ class ErrorMessageTest {
 
         assertThat(message.text()).isEqualTo("{reason}:$1\\: \\u001B[2J");
         assertThat(message.arguments()).containsEntry("reason", "\\u001B[2J");
+    }
+
+    @Test
+    void failedFileOperation_hasAReasonAndNamesItsFileOnce() {
+        IOException denied = new AccessDeniedException("/state/ledger");
+
+        assertThat(EngineError.LEDGER_UNREADABLE.with("/state/ledger", denied).arguments())
+                .containsEntry("reason", "Permission denied");
+        assertThat(EngineError.LEDGER_UNREADABLE.with("/state", new UncheckedIOException(denied)).arguments())
+                .containsEntry("reason", "/state/ledger: Permission denied");
+        assertThat(EngineError.LEDGER_UNREADABLE.with("/state", new IOException("No space left")).arguments())
+                .containsEntry("reason", "No space left");
     }
 
     @Test

@@ -92,7 +92,7 @@ final class AgentExec implements AutoCloseable {
             in.write(input.getBytes(StandardCharsets.UTF_8));
             in.flush();
         } catch (IOException e) {
-            throw new ClusterException(KubernetesError.AGENT_WITHOUT_SCRIPT.with(node, e.getMessage()), e);
+            throw new ClusterException(KubernetesError.AGENT_WITHOUT_SCRIPT.with(node, e), e);
         }
     }
 

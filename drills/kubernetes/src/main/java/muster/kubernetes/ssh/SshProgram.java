@@ -79,7 +79,7 @@ final class SshProgram {
             return program.end(input, deadline);
         } catch (IOException e) {
             throw new UserException(
-                    KubernetesError.SSH_NOT_STARTED.with(e.getMessage()), "install an OpenSSH client", e);
+                    KubernetesError.SSH_NOT_STARTED.with( e), "install an OpenSSH client", e);
         }
     }
 

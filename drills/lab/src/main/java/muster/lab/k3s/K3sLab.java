@@ -129,7 +129,7 @@ public final class K3sLab {
             return facts.first().alive() ? Optional.of(new K3sLab(folder, facts)) : Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(
-                    LabError.DESCRIPTION_UNREADABLE.with(file, e.getMessage()),
+                    LabError.DESCRIPTION_UNREADABLE.with(file, e),
                     Suggestion.of("if no lab is up, delete it: rm %s", file),
                     e);
         }

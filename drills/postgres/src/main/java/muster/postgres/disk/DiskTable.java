@@ -149,7 +149,7 @@ public final class DiskTable implements AutoCloseable {
         } catch (IOException e) {
             owner.close();
             throw new UserException(
-                    PostgresError.TEMPORARY_FILE_NOT_WRITTEN.with(System.getProperty("java.io.tmpdir"), e.getMessage()),
+                    PostgresError.TEMPORARY_FILE_NOT_WRITTEN.with(System.getProperty("java.io.tmpdir"), e),
                     "free disk space there, or use another folder: export TMPDIR=FOLDER",
                     e);
         }

@@ -279,7 +279,7 @@ public final class Reconciliation {
             return result.finding();
         } catch (IOException e) {
             throw new UserException(
-                    PostgresError.SALVAGE_NOT_TRIED.with(report.folder(), e.getMessage()), "free disk space there", e);
+                    PostgresError.SALVAGE_NOT_TRIED.with(report.folder(), e), "free disk space there", e);
         }
     }
 

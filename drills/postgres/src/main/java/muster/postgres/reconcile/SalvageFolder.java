@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -39,17 +40,17 @@ final class SalvageFolder {
             throws InterruptedException {
         Path part = folder.resolveSibling(folder.getFileName() + ".part");
         try {
-            delete(part);
+            Folders.delete(part);
             Files.createDirectories(part);
             SalvageReport report = new SalvageWriter(survey, acknowledgements, earlier).write(folder, part, winner);
             Path old = folder.resolveSibling(folder.getFileName() + ".old");
-            delete(old);
+            Folders.delete(old);
             if (Files.exists(folder)) {
                 Files.move(folder, old, StandardCopyOption.ATOMIC_MOVE);
             }
             Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
             sync(folder.toAbsolutePath().getParent());
-            delete(old);
+            Folders.delete(old);
             return report;
         } catch (IOException e) {
             throw refused(part, folder, e);
@@ -84,7 +85,7 @@ final class SalvageFolder {
     /** Deletes a salvage that has no rows. */
     static void discard(Path folder) {
         try {
-            delete(folder);
+            Folders.delete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,12 +93,12 @@ final class SalvageFolder {
 
     private static UserException refused(Path part, Path folder, IOException cause) {
         try {
-            delete(part);
+            Folders.delete(part);
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
         return new UserException(
-                PostgresError.SALVAGE_NOT_WRITTEN.with(folder, cause.getMessage()), "free disk space there", cause);
+                PostgresError.SALVAGE_NOT_WRITTEN.with(folder, cause), "free disk space there", cause);
     }
 
     /** Forces the entries of a folder to disk. */
@@ -107,18 +108,6 @@ final class SalvageFolder {
         }
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
-        }
-    }
-
-    /** Deletes a folder with its content, if it exists. */
-    static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ final class SalvageWriter {
                 saveDatabase(database, contested, part, compared);
             }
         }
-        SalvageFolder.delete(compared);
+        Folders.delete(compared);
         ServerSnapshot loser = survey.here();
         SalvageReport report = new SalvageReport(
                 folder.toString(),

@@ -137,7 +137,7 @@ public final class IncidentInjector {
                 throw new ClusterException(SiteError.PACKET_FILTER_FAILED.with(member, errorText));
             }
         } catch (IOException e) {
-            throw new ClusterException(SiteError.PROGRAM_NOT_STARTED.with(member, e.getMessage()), e);
+            throw new ClusterException(SiteError.PROGRAM_NOT_STARTED.with(member, e), e);
         }
     }
 

@@ -246,7 +246,7 @@ public final class AlertReplay {
                     "promtool check rules FILE");
         } catch (IOException e) {
             throw new UserException(
-                    TelemetryError.PROGRAM_MISSING.with(e.getMessage()), "apt-get install prometheus", e);
+                    TelemetryError.PROGRAM_MISSING.with( e), "apt-get install prometheus", e);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class RuleSet {
                         Suggestion.of("promtool check rules %s", path));
             } catch (IOException e) {
                 throw UserException.usage(
-                        TelemetryError.RULES_UNREADABLE.with(path, e.getMessage()), "use a Prometheus rule file");
+                        TelemetryError.RULES_UNREADABLE.with(path, e), "use a Prometheus rule file");
             }
         }
         return new RuleSet(groups);
