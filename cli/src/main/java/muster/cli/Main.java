@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import muster.cli.command.RootCommand;
 import muster.cli.context.CliContext;
 import muster.cli.context.ErrorReporter;
 import muster.cli.context.Terminal;
@@ -74,7 +75,7 @@ public final class Main {
         if (help != null) {
             return help;
         }
-        if (parsed.commandSpec().userObject() instanceof Commands.Root && !parsed.hasSubcommand()) {
+        if (parsed.commandSpec().userObject() instanceof RootCommand && !parsed.hasSubcommand()) {
             parsed.commandSpec().commandLine().usage(context.terminal().err());
             return Exit.USAGE;
         }

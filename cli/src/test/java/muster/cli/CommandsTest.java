@@ -25,10 +25,9 @@ class CommandsTest {
 
     @Test
     void everySubcommand_isCreatedFromItsClass() {
-        assertThat(Commands.subcommands(context()))
+        assertThat(Commands.subcommands())
                 .hasSizeGreaterThan(20)
-                .allSatisfy(
-                        each -> assertThat(each.create().get().getCommandName()).isEqualTo(each.name()));
+                .allSatisfy(each -> assertThat(each.create().getCommandName()).isEqualTo(each.name()));
     }
 
     @Test

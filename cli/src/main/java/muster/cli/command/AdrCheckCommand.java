@@ -1,13 +1,11 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
+import muster.cli.run.ReportFile;
 import muster.cli.run.RunDecisions;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.Quantities;
@@ -35,7 +33,7 @@ import picocli.CommandLine.Option;
             "  muster adr check",
             "  muster adr check --out adr -o json"
         })
-public final class AdrCheckCommand implements Callable<Integer> {
+public final class AdrCheckCommand extends MusterCommand {
 
     @Option(names = "--out", paramLabel = "DIR", description = "Folder with your decision records.")
     private @Nullable Path out;
@@ -43,34 +41,19 @@ public final class AdrCheckCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public AdrCheckCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
-        AdrFolder folder = AdrCommand.folder(context, out);
-        Terminal terminal = context.terminal();
-        try {
-            List<Problem> problems =
-                    new AdrCheck(folder, CompareCommand.judged(context), new RunDecisions(context)::of).run();
-            if (format.json()) {
-                terminal.out().println(Codec.writeIndented(problems));
-            } else if (problems.isEmpty()) {
-                terminal.out()
-                        .println("%s checked, no problem found."
-                                .formatted(Quantities.count(folder.records().size(), "record")));
-            } else {
-                problems.forEach(problem -> show(terminal, problem));
-            }
-            terminal.out().flush();
-            return problems.isEmpty() ? Exit.OK : 1;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    public Integer call() throws IOException {
+        AdrFolder folder = AdrCommand.folder(context(), out);
+        List<Problem> problems = new AdrCheck(folder, ReportFile.all(state()), new RunDecisions(context())::of).run();
+        if (format.json()) {
+            stdout().println(Codec.writeIndented(problems));
+        } else if (problems.isEmpty()) {
+            stdout().println("%s checked, no problem found."
+                    .formatted(Quantities.count(folder.records().size(), "record")));
+        } else {
+            problems.forEach(problem -> show(terminal(), problem));
         }
+        return problems.isEmpty() ? Exit.OK : 1;
     }
 
     private static void show(Terminal terminal, Problem problem) {

@@ -1,12 +1,10 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.run.ReportFile;
@@ -15,7 +13,6 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.history.RunFolder;
-import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.AdrFolder;
 import muster.pages.decision.DecisionBasis;
 import muster.pages.decision.DecisionBasis.DecidingRun;
@@ -28,6 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "adr",
         description = "Write a decision record from runs that measured its options.",
+        subcommands = AdrCheckCommand.class,
         footer = {
             "",
             "Muster proposes the option with the fewest missing writes, then the shortest",
@@ -39,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  muster adr postgres-durability --use \"synchronous_commit = on\"",
             "  muster adr check"
         })
-public final class AdrCommand implements Callable<Integer> {
+public final class AdrCommand extends MusterCommand {
 
     @Parameters(
             paramLabel = "RUN",
@@ -59,36 +57,24 @@ public final class AdrCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "Folder with your decision records.")
     private @Nullable Path out;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public AdrCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if (names.isEmpty()) {
             throw UserException.usage(CliError.NO_RUNS_GIVEN.with(), "muster adr postgres-durability");
         }
-        RunDecisions decisions = new RunDecisions(context);
+        RunDecisions decisions = new RunDecisions(context());
         List<DecidingRun> runs = new ArrayList<>();
         for (String name : names) {
-            RunFolder run = context.state().find(name);
+            RunFolder run = state().find(name);
             if (!Files.exists(run.report("json"))) {
                 throw UserException.usage(
                         CliError.RUN_WITHOUT_REPORT.with(name), Suggestion.of("muster report %s", name));
             }
-            runs.add(decisions.of(
-                    new JudgedRun(context.state().runs().relativize(run.path()).toString(), ReportFile.read(run))));
+            runs.add(decisions.of(ReportFile.named(state(), run)));
         }
-        try {
-            Path file = folder(context, out).write(DecisionBasis.of(runs), choice, supersedes);
-            context.terminal().out().println(context.shorten(file));
-            return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path file = folder(context(), out).write(DecisionBasis.of(runs), choice, supersedes);
+        stdout().println(context().shorten(file));
+        return Exit.OK;
     }
 
     /** Returns the folder with the decision records of the user. */

@@ -1,19 +1,14 @@
 package muster.cli.command;
 
-import muster.engine.history.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import muster.catalog.DurationFormat;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
@@ -25,6 +20,7 @@ import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
+import muster.engine.history.Folders;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFolder;
 import muster.engine.report.Report;
@@ -51,7 +47,7 @@ import picocli.CommandLine.Option;
             "  muster alerts etcd-leader-kill --rules /etc/prometheus/rules.yml",
             "  muster alerts --prometheus http://127.0.0.1:9090"
         })
-public final class AlertsCommand implements Callable<Integer> {
+public final class AlertsCommand extends MusterCommand {
 
     @Mixin
     private RunParameter chosen = new RunParameter();
@@ -81,43 +77,33 @@ public final class AlertsCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public AlertsCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (server != null && !files.isEmpty()) {
             throw UserException.usage(
                     CliError.RULES_WITH_PROMETHEUS.with(), "muster alerts --prometheus http://127.0.0.1:9090");
         }
-        RunFolder run = chosen.find(context);
-        PrometheusRules asked = server == null
+        RunFolder run = chosen.find(context());
+        PrometheusRules rules = server == null
                 ? new PrometheusRules(RuleSet.of(files.isEmpty() ? ownRules() : files), intervals())
                 : PrometheusRules.of(
                         URI.create(MetricsFlags.receiver("--prometheus", server, "http://127.0.0.1:9090") + "/"));
-        try (LiveLine line =
-                new LiveLine(context.terminal().err(), context.terminal().live(), context.columns())) {
+        try (LiveLine line = context().liveLine()) {
             line.set(() -> "  evaluating rules on the run's metrics");
             Evidence evidence = run.evidence();
-            List<AlertFinding> findings = replay(run, evidence, asked);
+            List<AlertFinding> findings = replay(run, evidence, rules);
             line.set(null);
-            print(evidence, asked.intervals(), findings);
+            print(evidence, rules.intervals(), findings);
             return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private List<AlertFinding> replay(RunFolder run, Evidence evidence, PrometheusRules asked)
+    private List<AlertFinding> replay(RunFolder run, Evidence evidence, PrometheusRules rules)
             throws IOException, InterruptedException {
-        Report report = RunFiles.report(context, run, evidence);
+        Report report = RunFiles.report(context(), run, evidence);
         Path folder = Files.createTempDirectory("muster-alerts-");
         try {
-            return new AlertReplay(asked.rules(), asked.intervals(), report, RunMetrics.samples(report, run), folder)
+            return new AlertReplay(rules.rules(), rules.intervals(), report, RunMetrics.samples(report, run), folder)
                     .findings();
         } finally {
             Folders.delete(folder);
@@ -126,14 +112,13 @@ public final class AlertsCommand implements Callable<Integer> {
 
     private void print(Evidence evidence, PrometheusIntervals intervals, List<AlertFinding> findings) {
         if (format.json()) {
-            context.terminal().out().println(Codec.writeIndented(findings));
+            stdout().println(Codec.writeIndented(findings));
             return;
         }
         Duration fault = Duration.ofNanos(
                 evidence.faultWindow().map(Interval::widthNanos).orElse(0L));
-        AlertsScreen screen = new AlertsScreen(context.terminal().outStyle());
-        context.terminal().out().print(screen.show(evidence.facts().run(), fault, intervals, findings));
-        context.terminal().out().flush();
+        AlertsScreen screen = new AlertsScreen(terminal().outStyle());
+        stdout().print(screen.show(evidence.facts().run(), fault, intervals, findings));
     }
 
     private PrometheusIntervals intervals() {
@@ -148,14 +133,12 @@ public final class AlertsCommand implements Callable<Integer> {
                         () -> UserException.usage(CliError.INVALID_DURATION.with(flag, text), "muster alerts --help"));
     }
 
-    private List<Path> ownRules() {
-        Path folder = context.home().resolve("dashboards").resolve("rules");
-        try (Stream<Path> rules = Files.list(folder)) {
-            return rules.filter(file -> file.toString().endsWith(".yaml"))
+    private List<Path> ownRules() throws IOException {
+        Path folder = context().home().resolve("dashboards").resolve("rules");
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

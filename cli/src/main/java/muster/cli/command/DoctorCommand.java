@@ -3,8 +3,6 @@ package muster.cli.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.SiteFlags;
@@ -36,20 +34,13 @@ import picocli.CommandLine.Mixin;
             "  muster doctor --site prod",
             "  muster doctor --kubeconfig k3s.yaml --context default --ssh ~/.ssh/config"
         })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends MusterCommand {
 
     @Mixin
     private SiteFlags site = new SiteFlags();
 
     @Mixin
     private OutputFlags format = new OutputFlags();
-
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public DoctorCommand(CliContext context) {
-        this.context = context;
-    }
 
     /**
      * One requirement.
@@ -65,12 +56,11 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (site.given()) {
-            Optional<SiteEntry> hosts = site.hosts(context);
+            Optional<SiteEntry> hosts = site.hosts(context());
             return hosts.isPresent()
-                    ? print(hosts.get().name(), new HostDoctor(context.sites(), hosts.get()).findings())
+                    ? print(hosts.get().name(), new HostDoctor(sites(), hosts.get()).findings())
                     : site();
         }
-        Terminal terminal = context.terminal();
         List<Finding> findings = new ArrayList<>();
         findings.add(
                 new Finding("java", "Muster itself", true, Runtime.version().toString(), ""));
@@ -85,27 +75,21 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         boolean well = findings.stream().allMatch(Finding::met);
         if (format.json()) {
-            terminal.out().println(Codec.writeIndented(findings));
+            stdout().println(Codec.writeIndented(findings));
             return well ? Exit.OK : Exit.COULD_NOT_START;
         }
-        findings.forEach(finding -> print(terminal, finding));
-        terminal.out().println("\n" + Paragraph.labelled("", 2, drills(requirements)));
+        findings.forEach(finding -> print(terminal(), finding));
+        stdout().println("\n" + Paragraph.labelled("", 2, drills(requirements)));
         return well ? Exit.OK : Exit.COULD_NOT_START;
     }
 
     private int site() throws InterruptedException {
-        K3sCluster cluster = site.place(context);
-        return print(cluster.name(), new SiteCheckup(context.sites(), cluster).findings());
+        K3sCluster cluster = site.place(context());
+        return print(cluster.name(), new SiteCheckup(sites(), cluster).findings());
     }
 
     private int print(String name, List<SiteFinding> findings) {
-        Terminal terminal = context.terminal();
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(findings) + "\n"
-                                : new DoctorScreen(terminal.outStyle()).show(name, findings));
-        terminal.out().flush();
+        format.print(terminal(), findings, style -> new DoctorScreen(style).show(name, findings));
         return findings.stream().allMatch(SiteFinding::met) ? Exit.OK : Exit.COULD_NOT_START;
     }
 

@@ -1,17 +1,13 @@
 package muster.cli.command;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.catalog.DrillFolder;
 import muster.catalog.SourcedDrill;
-import muster.cli.context.CliContext;
-import muster.cli.context.Terminal;
 import muster.cli.flags.DrillFilter;
 import muster.cli.flags.OutputFlags;
 import muster.cli.screen.DrillScreen;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
-import muster.engine.history.Codec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,6 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drills",
         description = "List the drills.",
+        subcommands = DrillsCommand.Show.class,
         footer = {
             "",
             "  muster drills",
@@ -27,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  muster drills --site prod",
             "  muster drills show etcd-quorum-loss"
         })
-public final class DrillsCommand implements Callable<Integer> {
+public final class DrillsCommand extends MusterCommand {
 
     @Mixin
     private DrillFilter filter = new DrillFilter();
@@ -35,38 +32,25 @@ public final class DrillsCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public DrillsCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() {
-        Terminal terminal = context.terminal();
-        DrillFolder.Listing listing = context.drills().list();
-        List<Drill> drills = filter.select(context, listing.drills().stream().map(SourcedDrill::drill))
+        DrillFolder.Listing listing = context().drills().list();
+        List<Drill> drills = filter.select(context(), listing.drills().stream().map(SourcedDrill::drill))
                 .toList();
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(drills.stream()
-                                                .map(DrillScreen.Summary::of)
-                                                .toList())
-                                        + "\n"
-                                : new DrillScreen(terminal.outStyle()).list(drills));
-        terminal.out().flush();
+        format.print(
+                terminal(),
+                drills.stream().map(DrillScreen.Summary::of).toList(),
+                style -> new DrillScreen(style).list(drills));
         if (drills.isEmpty()) {
-            terminal.err().println("No drill matches. To list all drills: muster drills");
+            notice("No drill matches. To list all drills: muster drills");
         }
-        listing.refused().forEach(refusal -> terminal.err().println("muster: " + refusal.getMessage()));
+        listing.refused().forEach(refusal -> notice("muster: " + refusal.getMessage()));
         return listing.refused().isEmpty() ? Exit.OK : Exit.USAGE;
     }
 
     /** {@code muster drills show NAME}. */
     @Command(name = "show", description = "Show the steps, checks and runbook of one drill.")
-    public static final class Show implements Callable<Integer> {
+    public static final class Show extends MusterCommand {
 
         @Parameters(paramLabel = "DRILL", description = "Drill name, or path to a drill file.")
         private String name = "";
@@ -74,24 +58,12 @@ public final class DrillsCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Show(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() {
-            Terminal terminal = context.terminal();
-            SourcedDrill sourced = context.drills().find(name);
-            terminal.out()
-                    .print(
-                            format.json()
-                                    ? Codec.writeIndented(sourced.drill()) + "\n"
-                                    : new DrillScreen(terminal.outStyle()).show(sourced.drill(), sourced.text()));
-            terminal.out().flush();
-            return 0;
+            SourcedDrill sourced = context().drills().find(name);
+            format.print(
+                    terminal(), sourced.drill(), style -> new DrillScreen(style).show(sourced.drill(), sourced.text()));
+            return Exit.OK;
         }
     }
 }

@@ -1,18 +1,15 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.exam.ExerciseClock;
+import muster.cli.run.ReportFile;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -37,7 +34,7 @@ import picocli.CommandLine.Option;
             "  muster exam articulate",
             "  muster exam articulate --task 2 --out essay.md"
         })
-public final class ExamArticulateCommand implements Callable<Integer> {
+public final class ExamArticulateCommand extends MusterCommand {
 
     @Option(names = "--task", paramLabel = "N", description = "Number of the task (default: 1).")
     private int task = 1;
@@ -45,47 +42,32 @@ public final class ExamArticulateCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "File to write; an existing one is continued.")
     private @Nullable Path out;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ExamArticulateCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         List<Exercise> essays = Exercise.essays();
         if (task < 1 || task > essays.size()) {
             throw UserException.usage(
                     CliError.TASK_OUT_OF_RANGE.with(task, essays.size()), "muster exam articulate --task 1");
         }
-        ExerciseClock clock = new ExerciseClock(context, "muster exam articulate");
+        ExerciseClock clock = new ExerciseClock(context(), "muster exam articulate");
         Exercise essay = essays.get(task - 1);
-        Terminal terminal = context.terminal();
-        try {
-            EssayFile file = open(essay);
-            terminal.err().print(new ExerciseScreen(terminal.errStyle()).task(essay));
-            terminal.err().println("  Write into " + context.shorten(file.path()) + "\n");
-            Duration taken = clock.run(essay, () -> "%d of %d words. ".formatted(file.words(), Exercise.WORDS));
-            List<String> ticked = clock.check(essay);
-            terminal.out()
-                    .println("%d words in %s, %d of %d points of the checklist"
-                            .formatted(
-                                    file.words(),
-                                    ExamView.clock(taken),
-                                    ticked.size(),
-                                    essay.checklist().size()));
-            terminal.out().flush();
-            return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        EssayFile file = open(essay);
+        terminal().err().print(new ExerciseScreen(terminal().errStyle()).task(essay));
+        notice("  Write into " + context().shorten(file.path()) + "\n");
+        Duration taken = clock.run(essay, () -> "%d of %d words. ".formatted(file.words(), Exercise.WORDS));
+        List<String> ticked = clock.check(essay);
+        stdout().println("%d words in %s, %d of %d points of the checklist"
+                .formatted(
+                        file.words(),
+                        ExamView.clock(taken),
+                        ticked.size(),
+                        essay.checklist().size()));
+        return Exit.OK;
     }
 
     private EssayFile open(Exercise essay) throws IOException {
         Path path = out == null
-                ? context.state()
-                        .exams()
+                ? state().exams()
                         .resolve("articulate-%s.md"
                                 .formatted(Instant.now()
                                         .truncatedTo(ChronoUnit.SECONDS)
@@ -94,7 +76,7 @@ public final class ExamArticulateCommand implements Callable<Integer> {
                 : out;
         if (!Files.exists(path)) {
             Files.createDirectories(path.toAbsolutePath().getParent());
-            EssayFile.create(path, essay, StoreComparison.of("postgres", "etcd", CompareCommand.judged(context)));
+            EssayFile.create(path, essay, StoreComparison.of("postgres", "etcd", ReportFile.all(state())));
         }
         return new EssayFile(path);
     }

@@ -1,14 +1,11 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
@@ -28,53 +25,40 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = "Grade an exam again, and compare with its result file. Read-only.",
         footer = {"", "Exit: 0 the result matches the evidence, 1 it differs.", "", "  muster exam check"})
-public final class ExamCheckCommand implements Callable<Integer> {
+public final class ExamCheckCommand extends MusterCommand {
 
     private static final int DIFFERS = 1;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Result file (default: the newest).")
     private @Nullable Path file;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ExamCheckCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Path result = file == null ? newest() : file;
         ExamRecord exam = read(result);
         List<Grade> found =
                 exam.marks().isEmpty() ? List.of() : regrade(exam.marks().getFirst());
         if (found.equals(exam.marks())) {
-            context.terminal()
-                    .out()
-                    .println("%s matches the evidence: %d of %d tasks passed"
-                            .formatted(context.shorten(result), exam.passed(), found.size()));
+            stdout().println("%s matches the evidence: %d of %d tasks passed"
+                    .formatted(context().shorten(result), exam.passed(), found.size()));
             return Exit.OK;
         }
         for (Grade grade : found) {
             if (!exam.marks().contains(grade)) {
-                context.terminal()
-                        .out()
-                        .println("%s: the evidence shows: %s. %s"
-                                .formatted(grade.task().asks(), grade.passed() ? "passed" : "not passed", grade.why()));
+                stdout().println("%s: the evidence shows: %s. %s"
+                        .formatted(grade.task().asks(), grade.passed() ? "passed" : "not passed", grade.why()));
             }
         }
-        context.terminal().err().println("muster: %s differs from the evidence".formatted(context.shorten(result)));
+        notice("muster: %s differs from the evidence".formatted(context().shorten(result)));
         return DIFFERS;
     }
 
-    private Path newest() {
-        Path exams = context.state().exams();
+    private Path newest() throws IOException {
+        Path exams = state().exams();
         try (Stream<Path> files = Files.exists(exams) ? Files.list(exams) : Stream.of()) {
             return files.filter(each -> each.toString().endsWith(".json"))
                     .max(Comparator.naturalOrder())
                     .orElseThrow(() -> new UserException(CliError.NO_EXAM.with(), "muster exam"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -88,12 +72,10 @@ public final class ExamCheckCommand implements Callable<Integer> {
         }
     }
 
-    private List<Grade> regrade(Grade grade) {
-        RunFolder run = context.state().find(grade.run());
+    private List<Grade> regrade(Grade grade) throws IOException {
+        RunFolder run = state().find(grade.run());
         try {
             return Grader.grade(run.evidence(), ServerLogs.read(run.serverLogs()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {
             throw new UserException(CliError.EXAM_EVIDENCE_MISSING.with(e.getMessage()), "muster exam", e);
         }

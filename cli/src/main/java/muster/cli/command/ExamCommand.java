@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.exam.ExamCluster;
 import muster.cli.exam.ExamSession;
 import muster.cli.exam.LabExam;
@@ -28,6 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "exam",
         description = "Set four tasks in the lab or on a site, observe, and grade them.",
+        subcommands = {ExamArticulateCommand.class, ExamWhiteboardCommand.class, ExamCheckCommand.class},
         footer = {
             "",
             "Tasks: kill an etcd member, observe the quorum, cause a split brain of",
@@ -46,7 +44,7 @@ import picocli.CommandLine.Option;
             "  muster exam --unattended    watch the reference solution",
             "  muster exam check           grade the newest exam again"
         })
-public final class ExamCommand implements Callable<Integer> {
+public final class ExamCommand extends MusterCommand {
 
     private static final int LONGEST = 60;
 
@@ -68,13 +66,6 @@ public final class ExamCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ExamCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (minutes < 1 || minutes > LONGEST) {
@@ -82,25 +73,23 @@ public final class ExamCommand implements Callable<Integer> {
         }
         Duration length = Duration.ofMinutes(minutes);
         return site == null
-                ? new LabSession(context, keep).withBothStores(lab -> hold(new LabExam(context, lab), length))
-                : SiteExam.inside(context, site, length, cluster -> hold(cluster, length));
+                ? new LabSession(context(), keep).withBothStores(lab -> hold(new LabExam(context(), lab), length))
+                : SiteExam.inside(context(), site, length, cluster -> hold(cluster, length));
     }
 
     private int hold(ExamCluster cluster, Duration length) throws InterruptedException {
-        return report(new ExamSession(context, cluster, length, unattended).hold());
+        return report(new ExamSession(context(), cluster, length, unattended).hold());
     }
 
     private int report(ExamRecord exam) {
-        Terminal terminal = context.terminal();
         try {
-            Path page = ExamPages.write(exam, context.state().exams());
+            Path page = ExamPages.write(exam, state().exams());
             if (format.json()) {
-                terminal.out().println(Codec.writeIndented(exam));
+                stdout().println(Codec.writeIndented(exam));
             } else {
-                terminal.out().print(new ExamScreen(terminal.outStyle()).result(exam));
-                terminal.out().println("\n  result  " + context.shorten(page));
+                stdout().print(new ExamScreen(terminal().outStyle()).result(exam));
+                stdout().println("\n  result  " + context().shorten(page));
             }
-            terminal.out().flush();
             return exam.exit();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,8 +1,5 @@
 package muster.cli.command;
 
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
-import muster.cli.context.Terminal;
 import muster.cli.exam.ExerciseClock;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.error.Exit;
@@ -14,30 +11,21 @@ import picocli.CommandLine.Command;
         name = "whiteboard",
         description = "Draw three answers on paper: 10, 5 and 5 minutes.",
         footer = {"", "After each drawing, you check it yourself.", "", "  muster exam whiteboard"})
-public final class ExamWhiteboardCommand implements Callable<Integer> {
-
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ExamWhiteboardCommand(CliContext context) {
-        this.context = context;
-    }
+public final class ExamWhiteboardCommand extends MusterCommand {
 
     @Override
     public Integer call() {
-        ExerciseClock clock = new ExerciseClock(context, "muster exam whiteboard");
-        Terminal terminal = context.terminal();
-        ExerciseScreen screen = new ExerciseScreen(terminal.errStyle());
+        ExerciseClock clock = new ExerciseClock(context(), "muster exam whiteboard");
+        ExerciseScreen screen = new ExerciseScreen(terminal().errStyle());
         int ticked = 0;
         int questions = 0;
         for (Exercise drawing : Exercise.drawings()) {
-            terminal.err().print(screen.task(drawing));
+            terminal().err().print(screen.task(drawing));
             clock.run(drawing, () -> "");
             ticked += clock.check(drawing).size();
             questions += drawing.checklist().size();
         }
-        terminal.out().println("%d of %d points of the checklists".formatted(ticked, questions));
-        terminal.out().flush();
+        stdout().println("%d of %d points of the checklists".formatted(ticked, questions));
         return Exit.OK;
     }
 }

@@ -2,9 +2,6 @@ package muster.cli.command;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
-import muster.cli.context.Terminal;
 import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
@@ -28,46 +25,37 @@ import picocli.CommandLine.Option;
             "  muster heal --dry-run",
             "  muster heal"
         })
-public final class HealCommand implements Callable<Integer> {
+public final class HealCommand extends MusterCommand {
 
     @Option(names = "--dry-run", description = "List open faults and test data; change nothing.")
     private boolean dryRun;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public HealCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        Terminal terminal = context.terminal();
-        List<Ledger.Intent> left = Ledger.openIn(context.state().ledger());
-        Optional<OpenReconciliation.Pending> recovery = OpenReconciliation.pending(context.sites());
-        recovery.ifPresent(pending -> terminal.err()
-                .println("NOT RECOVERED: %s\nTo continue: %s".formatted(pending.description(), pending.command())));
-        List<String> recoveries = OpenRecovery.describe(context.sites()).toList();
-        recoveries.forEach(terminal.err()::println);
+        List<Ledger.Intent> left = Ledger.openIn(state().ledger());
+        Optional<OpenReconciliation.Pending> recovery = OpenReconciliation.pending(sites());
+        recovery.ifPresent(pending ->
+                notice("NOT RECOVERED: %s\nTo continue: %s".formatted(pending.description(), pending.command())));
+        List<String> recoveries = OpenRecovery.describe(sites()).toList();
+        recoveries.forEach(this::notice);
         boolean recovers = recovery.isPresent() || !recoveries.isEmpty();
-        WorkloadCleanup keys = new WorkloadCleanup(context.sites(), context::notice);
+        WorkloadCleanup keys = new WorkloadCleanup(sites(), this::notice);
         List<String> written = keys.listed();
         if (left.isEmpty() && written.isEmpty() && !lockRemains()) {
             if (recovers) {
                 return Exit.UNRECOVERED;
             }
-            terminal.err().println("Nothing to clean up.");
+            notice("Nothing to clean up.");
             return Exit.OK;
         }
         if (dryRun) {
-            left.forEach(intent -> terminal.out()
-                    .println("open: %s of %s on %s (%s)"
-                            .formatted(intent.fault(), intent.member(), intent.site(), intent.run())));
-            written.forEach(line -> terminal.out().println("left: " + line));
+            left.forEach(intent -> stdout().println("open: %s of %s on %s (%s)"
+                    .formatted(intent.fault(), intent.member(), intent.site(), intent.run())));
+            written.forEach(line -> stdout().println("left: " + line));
             return Exit.UNRECOVERED;
         }
-        try (StateLock _ = StateLock.take(context.state(), context.command())) {
-            FaultRecoveryRunner faults = new FaultRecoveryRunner(context.sites(), context::notice);
+        try (StateLock _ = StateLock.take(state(), context().command())) {
+            FaultRecoveryRunner faults = new FaultRecoveryRunner(sites(), this::notice);
             faults.releaseLock();
             // Keep the test data until all recoveries are complete. An operator may need it to find lost writes.
             boolean recovered = faults.replay() && !recovers;
@@ -79,8 +67,8 @@ public final class HealCommand implements Callable<Integer> {
             return Exit.OK;
         }
         // The lab comes last, because its network has no route to other sites.
-        context.launcher().enterLab();
-        context.notice("NOT REMOVED: " + String.join("; ", keys.listed()));
+        context().launcher().enterLab();
+        notice("NOT REMOVED: " + String.join("; ", keys.listed()));
         return Exit.UNRECOVERED;
     }
 
@@ -90,7 +78,7 @@ public final class HealCommand implements Callable<Integer> {
      */
     private boolean lockRemains() {
         return !dryRun
-                && new LockRecord(context.state().heldLock()).exists()
-                && StateLock.heldBy(context.state()).isEmpty();
+                && new LockRecord(state().heldLock()).exists()
+                && StateLock.heldBy(state()).isEmpty();
     }
 }

@@ -1,15 +1,10 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.screen.HistoryScreen;
 import muster.engine.error.Exit;
@@ -43,7 +38,7 @@ import picocli.CommandLine.Option;
             "  muster history --slo 99.9",
             "  muster history --json"
         })
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand extends MusterCommand {
 
     private static final int LONGEST_WINDOW = 366;
 
@@ -65,31 +60,21 @@ public final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public HistoryCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
-        Terminal terminal = context.terminal();
+    public Integer call() throws IOException {
         Optional<ErrorBudget> budget = budget();
-        RunHistory all = HistoryFiles.read(context.state(), Instant.now());
+        RunHistory all = HistoryFiles.read(state(), Instant.now());
         RunHistory history = budget.map(all::withBudget).orElse(all);
         boolean data = json || format.json();
         if (history.isEmpty() && !data) {
-            terminal.err().println("No runs yet. Next: muster run etcd-leader-kill");
+            notice("No runs yet. Next: muster run etcd-leader-kill");
             return Exit.OK;
         }
-        String page = history.isEmpty() ? "" : context.shorten(write(history));
-        terminal.out()
-                .print(
+        String page = history.isEmpty() ? "" : context().shorten(HistoryPage.write(history, state()));
+        stdout().print(
                         data
                                 ? Codec.writeIndented(history) + "\n"
-                                : new HistoryScreen(terminal.outStyle()).show(history, page));
-        terminal.out().flush();
+                                : new HistoryScreen(terminal().outStyle()).show(history, page));
         return Exit.OK;
     }
 
@@ -106,13 +91,5 @@ public final class HistoryCommand implements Callable<Integer> {
             throw UserException.usage(CliError.INVALID_PERCENTAGE.with(slo), "muster history --slo 99.9");
         }
         return Optional.of(new ErrorBudget(Double.parseDouble(slo.replace("%", "")), days));
-    }
-
-    private Path write(RunHistory history) {
-        try {
-            return HistoryPage.write(history, context.state());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -2,14 +2,10 @@ package muster.cli.command;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.InteractiveProgram;
-import muster.cli.context.Terminal;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.flags.OutputFlags;
-import muster.cli.flags.ReconciledServerFlags;
 import muster.cli.screen.Paragraph;
 import muster.cli.screen.TextTable;
 import muster.engine.command.Suggestion;
@@ -63,33 +59,17 @@ public final class KeptCopiesCommands {
                 "  muster reconcile open 20261121T064905Z",
                 "  muster reconcile delete 20261121T064905Z"
             })
-    public static final class Listing implements Callable<Integer> {
-
-        @Mixin
-        private ReconciledServerFlags flags = new ReconciledServerFlags();
+    public static final class Listing extends ReconciledServersCommand {
 
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-        private final ReconcileCommand reconcile;
-
-        /**
-         * @param context the state folder, terminal, environment and arguments
-         * @param reconcile the parent command, whose flags count if this one has none
-         */
-        public Listing(CliContext context, ReconcileCommand reconcile) {
-            this.reconcile = reconcile;
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
-            Terminal terminal = context.terminal();
-            try (ReconciledServers servers = flags.or(reconcile.servers()).open(context, false)) {
+            try (ReconciledServers servers = open(false)) {
                 KeptCopies.Listing listing = new KeptCopies(servers).list();
                 if (format.json()) {
-                    terminal.out().println(Codec.writeIndented(listing));
+                    stdout().println(Codec.writeIndented(listing));
                 } else {
                     print(listing);
                 }
@@ -98,9 +78,8 @@ public final class KeptCopiesCommands {
         }
 
         private void print(KeptCopies.Listing listing) {
-            Terminal terminal = context.terminal();
             if (listing.copies().isEmpty()) {
-                terminal.err().println("No copy is kept.");
+                notice("No copy is kept.");
             } else {
                 TextTable table = new TextTable(false, false, true, false).row("copy", "server", "size", "made");
                 for (KeptCopy copy : listing.copies()) {
@@ -112,9 +91,9 @@ public final class KeptCopiesCommands {
                                     ? ""
                                     : copy.at().truncatedTo(ChronoUnit.MINUTES).toString());
                 }
-                table.lines().forEach(terminal.out()::println);
+                table.lines().forEach(stdout()::println);
             }
-            listing.unknown().forEach(each -> terminal.err().println(Paragraph.labelled("  not asked", 13, each)));
+            listing.unknown().forEach(each -> notice(Paragraph.labelled("  not asked", 13, each)));
         }
     }
 
@@ -130,7 +109,7 @@ public final class KeptCopiesCommands {
                 "  muster reconcile open 20261121T064905Z",
                 "  muster reconcile open 20261121T064905Z -- -d shop -c 'TABLE purchase'"
             })
-    public static final class Open implements Callable<Integer> {
+    public static final class Open extends ReconciledServersCommand {
 
         @Mixin
         private CopyFlags copy = new CopyFlags();
@@ -138,27 +117,12 @@ public final class KeptCopiesCommands {
         @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments for psql, after --.")
         private List<String> arguments = List.of();
 
-        @Mixin
-        private ReconciledServerFlags flags = new ReconciledServerFlags();
-
-        private final CliContext context;
-        private final ReconcileCommand reconcile;
-
-        /**
-         * @param context the state folder, terminal, environment and arguments
-         * @param reconcile the parent command, whose flags count if this one has none
-         */
-        public Open(CliContext context, ReconcileCommand reconcile) {
-            this.reconcile = reconcile;
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
             List<String> command;
-            try (ReconciledServers servers = flags.or(reconcile.servers()).open(context, false)) {
+            try (ReconciledServers servers = open(false)) {
                 KeptCopies copies = new KeptCopies(servers);
-                command = copies.open(copy.find(copies), context.terminal().answers(), arguments);
+                command = copies.open(copy.find(copies), terminal().answers(), arguments);
             }
             return InteractiveProgram.run(command);
         }
@@ -166,7 +130,7 @@ public final class KeptCopiesCommands {
 
     /** {@code muster reconcile delete COPY}. */
     @Command(name = "delete", description = "Delete a copy permanently.")
-    public static final class Delete implements Callable<Integer> {
+    public static final class Delete extends ReconciledServersCommand {
 
         @Mixin
         private CopyFlags copy = new CopyFlags();
@@ -174,29 +138,14 @@ public final class KeptCopiesCommands {
         @Option(names = "--confirm", paramLabel = "COPY", description = "Name of the copy; confirms without a prompt.")
         private @Nullable String confirm;
 
-        @Mixin
-        private ReconciledServerFlags flags = new ReconciledServerFlags();
-
-        private final CliContext context;
-        private final ReconcileCommand reconcile;
-
-        /**
-         * @param context the state folder, terminal, environment and arguments
-         * @param reconcile the parent command, whose flags count if this one has none
-         */
-        public Delete(CliContext context, ReconcileCommand reconcile) {
-            this.reconcile = reconcile;
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
-            try (ReconciledServers servers = flags.or(reconcile.servers()).open(context, true)) {
+            try (ReconciledServers servers = open(true)) {
                 KeptCopies copies = new KeptCopies(servers);
                 KeptCopy found = copy.find(copies);
                 String typed = confirm != null
                         ? confirm
-                        : new TerminalPrompt(context)
+                        : new TerminalPrompt(context())
                                 .ask("This permanently deletes %s of %s. Type %s to continue: "
                                         .formatted(ByteSize.describe(found.bytes()), found.server(), found.name()));
                 if (!found.name().equals(typed)) {
@@ -205,7 +154,7 @@ public final class KeptCopiesCommands {
                             Suggestion.of("add --confirm %s", found.name()));
                 }
                 copies.delete(found);
-                context.terminal().err().println("Deleted the copy %s of %s.".formatted(found.name(), found.server()));
+                notice("Deleted the copy %s of %s.".formatted(found.name(), found.server()));
                 return Exit.OK;
             }
         }

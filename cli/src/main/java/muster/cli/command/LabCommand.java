@@ -1,13 +1,11 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.InteractiveProgram;
@@ -21,7 +19,6 @@ import muster.cli.screen.LabScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
-import muster.engine.history.Codec;
 import muster.engine.run.StateLock;
 import muster.lab.Lab;
 import muster.lab.LabSpec;
@@ -42,6 +39,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lab",
         description = "Manage a local test cluster of real servers.",
+        subcommands = {
+            LabCommand.Up.class,
+            LabCommand.Status.class,
+            LabCommand.Env.class,
+            LabCommand.Logs.class,
+            LabCommand.OpenShell.class,
+            LabCommand.Down.class
+        },
         footer = {
             "",
             "Each etcd or PostgreSQL server runs in its own network namespace; no root",
@@ -54,21 +59,14 @@ import picocli.CommandLine.Parameters;
             "  eval \"$(muster lab env)\"; etcdctl endpoint status",
             "  muster lab down"
         })
-public final class LabCommand implements Callable<Integer> {
+public final class LabCommand extends MusterCommand {
 
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public LabCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() {
-        return status(context, format);
+        return status(context(), format);
     }
 
     /** Says how to install a program for which the lab is prepared, if this machine lacks it. */
@@ -80,7 +78,7 @@ public final class LabCommand implements Callable<Integer> {
 
     /** {@code muster lab up}. */
     @Command(name = "up", description = "Start the lab.")
-    public static final class Up implements Callable<Integer> {
+    public static final class Up extends MusterCommand {
 
         @Mixin
         private LabFlags flags = new LabFlags();
@@ -91,68 +89,53 @@ public final class LabCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Up(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
             if (k3s.given()) {
                 flags.refuseWith("--k3s");
             }
-            Optional<K3sLabSpec> spec = k3s.order();
+            Optional<K3sLabSpec> spec = k3s.spec();
             if (spec.isPresent()) {
-                if (new LabUpProgress(context).upK3s(spec.get()).already()) {
-                    context.terminal().err().println("The lab is already up.");
+                if (new LabUpProgress(context()).upK3s(spec.get()).already()) {
+                    notice("The lab is already up.");
                 }
-                return status(context, format);
+                return status(context(), format);
             }
-            LabSpec labSpec = context.sites()
-                    .lab()
+            LabSpec labSpec = sites().lab()
                     .map(running -> flags.spec(running.facts().spec()))
                     .orElseGet(flags::spec);
-            Lab.Started started = new LabUpProgress(context).up(labSpec);
+            Lab.Started started = new LabUpProgress(context()).up(labSpec);
             if (started.already()) {
-                context.terminal().err().println("The lab is already up.");
+                notice("The lab is already up.");
                 startStopped(started.lab());
             }
-            return status(context, format);
+            return status(context(), format);
         }
 
         /** Starts members that ended by themselves. Leaves those alone into which a drill has injected a fault. */
         private void startStopped(Lab lab) throws InterruptedException {
-            if (StateLock.heldBy(context.state()).isPresent()) {
+            if (StateLock.heldBy(state()).isPresent()) {
                 return;
             }
-            if (!Ledger.openIn(context.state().ledger()).isEmpty()) {
+            if (!Ledger.openIn(state().ledger()).isEmpty()) {
                 throw UserException.unrecovered(CliError.OPEN_FAULTS.with(), "muster heal", null);
             }
             for (String line : lab.startStopped()) {
-                context.terminal().err().println(line);
+                notice(line);
             }
         }
     }
 
     /** {@code muster lab status}. */
     @Command(name = "status", description = "Show the processes and versions of the lab.")
-    public static final class Status implements Callable<Integer> {
+    public static final class Status extends MusterCommand {
 
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Status(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() {
-            return status(context, format);
+            return status(context(), format);
         }
     }
 
@@ -168,32 +151,22 @@ public final class LabCommand implements Callable<Integer> {
                 "  etcdctl endpoint status -w table",
                 "  psql -p \"$PGPORT_p2\""
             })
-    public static final class Env implements Callable<Integer> {
+    public static final class Env extends MusterCommand {
 
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Env(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() {
-            ToolEnvironment tools = context.sites()
-                    .k3sLab()
+            ToolEnvironment tools = sites().k3sLab()
                     .map(K3sLab::tools)
-                    .orElseGet(() -> Lab.require(context.state().lab()).tools());
-            Terminal terminal = context.terminal();
-            terminal.out().print(format.json() ? Codec.writeIndented(tools.variables()) + "\n" : tools.exports());
-            terminal.out().flush();
+                    .orElseGet(() -> Lab.require(state().lab()).tools());
+            format.print(terminal(), tools.variables(), _ -> tools.exports());
             if (tools.variables().containsKey("ETCDCTL_ENDPOINTS")) {
-                suggestTool(context, "etcdctl", "etcd-client");
+                suggestTool(context(), "etcdctl", "etcd-client");
             }
             if (tools.variables().containsKey("PGHOST")) {
-                suggestTool(context, "psql", "postgresql-client");
+                suggestTool(context(), "psql", "postgresql-client");
             }
             return Exit.OK;
         }
@@ -201,7 +174,7 @@ public final class LabCommand implements Callable<Integer> {
 
     /** {@code muster lab logs MEMBER}. */
     @Command(name = "logs", description = "Print the log of a member.")
-    public static final class Logs implements Callable<Integer> {
+    public static final class Logs extends MusterCommand {
 
         @Parameters(paramLabel = "MEMBER", description = "Member, such as m1 or p1; in a K3s lab, n1.")
         private String member = "";
@@ -212,66 +185,51 @@ public final class LabCommand implements Callable<Integer> {
                 description = "Number of lines from the end (default: 50).")
         private int lines = 50;
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Logs(CliContext context) {
-            this.context = context;
-        }
-
         @Override
-        public Integer call() throws InterruptedException {
-            Optional<K3sLab> k3s = context.sites().k3sLab();
+        public Integer call() throws IOException, InterruptedException {
+            Optional<K3sLab> k3s = sites().k3sLab();
             if (k3s.isPresent()) {
                 List<String> command = k3s.get().enterCommand(member);
                 command.add("journalctl --no-pager --unit=k3s --lines=" + Math.max(0, lines));
                 return InteractiveProgram.run(command);
             }
-            Path log = Lab.require(context.state().lab()).log(member);
-            try {
-                List<String> all = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
-                all.subList(Math.max(0, all.size() - Math.max(0, lines)), all.size())
-                        .forEach(context.terminal().out()::println);
-                context.terminal().err().println("The whole log: " + context.shorten(log));
-                return Exit.OK;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Path log = Lab.require(state().lab()).log(member);
+            // Unlike readAllLines, this accepts bytes that are not UTF-8.
+            List<String> all = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            all.subList(Math.max(0, all.size() - Math.max(0, lines)), all.size())
+                    .forEach(stdout()::println);
+            notice("The whole log: " + context().shorten(log));
+            return Exit.OK;
         }
     }
 
     /** {@code muster lab shell MEMBER}. */
     @Command(name = "shell", description = "Open a shell on a member's node, with etcdctl or psql configured.")
-    public static final class OpenShell implements Callable<Integer> {
+    public static final class OpenShell extends MusterCommand {
 
         @Parameters(paramLabel = "MEMBER", description = "Member, such as m1 or p1; in a K3s lab, n1.")
         private String member = "";
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public OpenShell(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
-            Optional<K3sLab> k3s = context.sites().k3sLab();
+            Optional<K3sLab> k3s = sites().k3sLab();
             if (k3s.isPresent()) {
-                context.launcher().restoreUmask();
+                context().launcher().restoreUmask();
                 return InteractiveProgram.run(k3s.get().enterCommand(member));
             }
-            List<String> shell = Lab.require(context.state().lab()).interactiveShell(member);
+            List<String> shell = Lab.require(state().lab()).interactiveShell(member);
             boolean postgres = member.startsWith("p");
-            suggestTool(context, postgres ? "psql" : "etcdctl", postgres ? "postgresql-client" : "etcd-client");
-            context.launcher().restoreUmask();
+            suggestTool(context(), postgres ? "psql" : "etcdctl", postgres ? "postgresql-client" : "etcd-client");
+            context().launcher().restoreUmask();
             return InteractiveProgram.run(shell);
         }
     }
 
     /** {@code muster lab down}. */
     @Command(name = "down", description = "Stop the lab and delete its data.")
-    public static final class Down implements Callable<Integer> {
+    public static final class Down extends MusterCommand {
 
         @Option(
                 names = "--unless-used",
@@ -279,21 +237,14 @@ public final class LabCommand implements Callable<Integer> {
                 description = "Stop the lab only if a run started it and no command uses it.")
         private boolean unlessUsed;
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Down(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
             if (unlessUsed) {
-                new EphemeralLab(context.sites(), context.command(), context::notice, false).close();
+                new EphemeralLab(sites(), context().command(), this::notice, false).close();
                 return Exit.OK;
             }
-            boolean was = new LabRemoval(context.sites(), context::notice).end(context.command());
-            context.terminal().err().println(was ? "The lab is down." : "No lab was up.");
+            boolean was = new LabRemoval(sites(), this::notice).end(context().command());
+            notice(was ? "The lab is down." : "No lab was up.");
             return Exit.OK;
         }
     }
@@ -303,22 +254,12 @@ public final class LabCommand implements Callable<Integer> {
         if (k3s.isPresent()) {
             K3sStatus status = k3s.get().status();
             Terminal terminal = context.terminal();
-            terminal.out()
-                    .print(
-                            format.json()
-                                    ? Codec.writeIndented(status) + "\n"
-                                    : new K3sLabScreen(terminal.outStyle()).show(status, SiteContext.K3S_LAB));
-            terminal.out().flush();
+            format.print(terminal, status, style -> new K3sLabScreen(style).show(status, SiteContext.K3S_LAB));
             return status.complete() ? Exit.OK : 1;
         }
         LabStatus status = Lab.require(context.state().lab()).status();
         Terminal terminal = context.terminal();
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(status) + "\n"
-                                : new LabScreen(terminal.outStyle()).show(status));
-        terminal.out().flush();
+        format.print(terminal, status, style -> new LabScreen(style).show(status));
         return status.complete() ? Exit.OK : 1;
     }
 }

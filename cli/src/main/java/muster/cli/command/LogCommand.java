@@ -1,15 +1,12 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -31,7 +28,7 @@ import picocli.CommandLine.Option;
             "  muster log",
             "  muster log --week 2026-W51 --out ~/notes/log"
         })
-public final class LogCommand implements Callable<Integer> {
+public final class LogCommand extends MusterCommand {
 
     @Option(names = "--week", paramLabel = "YEAR-WEEK", description = "Week, such as 2026-W51 (default: this week).")
     private @Nullable String week;
@@ -39,29 +36,18 @@ public final class LogCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FOLDER", description = "Folder for the file, such as an Obsidian vault.")
     private @Nullable Path out;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public LogCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         ZoneId zone = ZoneId.systemDefault();
         LocalDate day = week == null ? LocalDate.now(zone) : monday(week);
-        try {
-            Path file = LogFile.write(
-                    HistoryFiles.read(context.state(), Instant.now()),
-                    day,
-                    zone,
-                    out == null ? context.state().logs() : out,
-                    context.state().runs());
-            context.terminal().out().println(context.shorten(file));
-            return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path file = LogFile.write(
+                HistoryFiles.read(state(), Instant.now()),
+                day,
+                zone,
+                out == null ? state().logs() : out,
+                state().runs());
+        stdout().println(context().shorten(file));
+        return Exit.OK;
     }
 
     private static LocalDate monday(String week) {

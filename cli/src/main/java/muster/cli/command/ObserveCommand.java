@@ -3,9 +3,7 @@ package muster.cli.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
@@ -36,7 +34,7 @@ import picocli.CommandLine.Option;
             "  muster observe --throughput --store postgres",
             "  muster observe --store postgres --site old"
         })
-public final class ObserveCommand implements Callable<Integer> {
+public final class ObserveCommand extends MusterCommand {
 
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
@@ -75,13 +73,6 @@ public final class ObserveCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ObserveCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         // A real cluster would be overloaded, and a longer run would fill etcd's quota.
@@ -98,14 +89,15 @@ public final class ObserveCommand implements Callable<Integer> {
         }
         Drill drill = (throughput ? Observation.THROUGHPUT : Observation.OBSERVE).drill(watched, store, List.of());
         DrillCommandRunner drillRunner =
-                new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, null), metrics);
+                new DrillCommandRunner(context(), format.json(), new BlastRadiusConfirmation(context(), null), metrics);
         String text = "# observed for " + length + "\n";
         if (site != null) {
             lab.refuseWith("--site");
-            return new SiteSession(context, site, pods.set())
+            return new SiteSession(context(), site, pods.set())
                     .inside(drill, cluster -> drillRunner.record(drill, text, cluster));
         }
         pods.refuseWithoutSite();
-        return new LabSession(context, keep).forDrill(drill, lab, cluster -> drillRunner.record(drill, text, cluster));
+        return new LabSession(context(), keep)
+                .forDrill(drill, lab, cluster -> drillRunner.record(drill, text, cluster));
     }
 }

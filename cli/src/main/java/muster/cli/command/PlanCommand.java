@@ -1,15 +1,12 @@
 package muster.cli.command;
 
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
 import muster.cli.flags.SiteFlags;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
-import muster.engine.history.Codec;
+import muster.engine.error.Exit;
 import muster.engine.history.LeadershipView;
 import muster.engine.run.Plan;
 import muster.engine.run.Planner;
@@ -34,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  muster plan etcd-leader-kill --site prod",
             "  muster plan ./my-drill.yaml -o json"
         })
-public final class PlanCommand implements Callable<Integer> {
+public final class PlanCommand extends MusterCommand {
 
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
@@ -50,43 +47,29 @@ public final class PlanCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public PlanCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (!site.given()) {
-            context.launcher().enterLab();
+            context().launcher().enterLab();
         }
-        Drill script = context.drills().find(drill).drill();
+        Drill script = context().drills().find(drill).drill();
         if (!site.given()) {
             pods.refuseWithoutSite();
             SiteDrills.requireLab("plan", script);
         }
-        Terminal terminal = context.terminal();
-        try (OpenCluster cluster = site.given()
-                ? named().open(script, FaultPolicy.inspecting())
-                : context.sites().drillCluster(script.store())) {
+        try (OpenCluster cluster =
+                site.given() ? named().open(script, FaultPolicy.inspecting()) : sites().drillCluster(script.store())) {
             LeadershipView view =
                     StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
             Plan plan = new Planner(cluster.site()).plan(script, view);
-            terminal.out()
-                    .print(
-                            format.json()
-                                    ? Codec.writeIndented(plan) + "\n"
-                                    : new PlanScreen(terminal.outStyle()).showCommands(plan));
-            terminal.out().flush();
-            return 0;
+            format.print(terminal(), plan, style -> new PlanScreen(style).showCommands(plan));
+            return Exit.OK;
         }
     }
 
     private RegisteredSite named() {
-        return site.hosts(context)
-                .<RegisteredSite>map(entry -> new HostCluster(context.sites(), entry))
-                .orElseGet(() -> new SiteCluster(context.sites(), site.place(context), pods.set()));
+        return site.hosts(context())
+                .<RegisteredSite>map(entry -> new HostCluster(sites(), entry))
+                .orElseGet(() -> new SiteCluster(sites(), site.place(context()), pods.set()));
     }
 }

@@ -1,8 +1,6 @@
 package muster.cli.command;
 
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.exam.LabPractice;
 import muster.cli.exam.SitePractice;
@@ -33,7 +31,7 @@ import picocli.CommandLine.Option;
             "  muster practice --level 3",
             "  muster practice --site prod"
         })
-public final class PracticeCommand implements Callable<Integer> {
+public final class PracticeCommand extends MusterCommand {
 
     private static final int SEEDS = 1_000_000;
 
@@ -52,25 +50,19 @@ public final class PracticeCommand implements Callable<Integer> {
             description = "Site to practise on instead of the lab. Needs muster site allow.")
     private @Nullable String site;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public PracticeCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (level < 1 || level > SiteIncidents.LEVELS) {
             throw UserException.usage(
                     CliError.LEVEL_OUT_OF_RANGE.with(level, SiteIncidents.LEVELS), "muster practice --level 2");
         }
-        if (!context.terminal().answers()) {
+        if (!terminal().answers()) {
             throw UserException.usage(CliError.PRACTICE_NEEDS_TERMINAL.with(), "start it in a terminal");
         }
         long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
         return site == null
-                ? new LabSession(context, keep).withBothStores(lab -> new LabPractice(context, lab).hold(level, chosen))
-                : new SitePractice(context, site).hold(level, chosen);
+                ? new LabSession(context(), keep)
+                        .withBothStores(lab -> new LabPractice(context(), lab).hold(level, chosen))
+                : new SitePractice(context(), site).hold(level, chosen);
     }
 }

@@ -1,16 +1,13 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
@@ -41,7 +38,7 @@ import picocli.CommandLine.Option;
             "  muster progress --notes ~/notes",
             "  muster progress --tick fill-disk"
         })
-public final class ProgressCommand implements Callable<Integer> {
+public final class ProgressCommand extends MusterCommand {
 
     /** The width that the other columns leave. */
     private static final int DETAIL = 37;
@@ -61,46 +58,30 @@ public final class ProgressCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ProgressCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
-        try {
-            List<Path> folders = new ArrayList<>(List.of(
-                    context.state().logs(),
-                    context.state().decisions(),
-                    context.state().runbooks()));
-            for (Path folder : notes) {
-                if (!Files.isDirectory(folder)) {
-                    throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with(folder), "muster progress");
-                }
-                folders.add(folder);
+    public Integer call() throws IOException {
+        List<Path> folders = new ArrayList<>(List.of(state().logs(), state().decisions(), state().runbooks()));
+        for (Path folder : notes) {
+            if (!Files.isDirectory(folder)) {
+                throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with(folder), "muster progress");
             }
-            StudyProgress progress = StudyProgress.of(
-                    HistoryFiles.read(context.state(), Instant.now()), StudyPages.in(folders), ticks().items());
-            Terminal terminal = context.terminal();
-            if (format.json()) {
-                terminal.out().println(Codec.writeIndented(progress));
-            } else {
-                show(terminal, progress);
-            }
-            terminal.out().flush();
-            if (notes.isEmpty() && progress.items().stream().anyMatch(item -> item.needed() > 1 && !item.done())) {
-                terminal.err().println("To count pages in a folder of yours: muster progress --notes DIR");
-            }
-            return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            folders.add(folder);
         }
+        StudyProgress progress =
+                StudyProgress.of(HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders), ticks().items());
+        if (format.json()) {
+            stdout().println(Codec.writeIndented(progress));
+        } else {
+            show(terminal(), progress);
+        }
+        if (notes.isEmpty() && progress.items().stream().anyMatch(item -> item.needed() > 1 && !item.done())) {
+            notice("To count pages in a folder of yours: muster progress --notes DIR");
+        }
+        return Exit.OK;
     }
 
     private ManualTicks ticks() throws IOException {
-        Path file = context.state().studyTicks();
+        Path file = state().studyTicks();
         ManualTicks ticks = ManualTicks.read(file);
         if (tick == null && untick == null) {
             return ticks;

@@ -1,12 +1,9 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.flags.OutputFlags;
@@ -22,11 +19,8 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.CodedException;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.fault.LockRecord;
-import muster.engine.fault.SiteLock;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
-import muster.engine.run.LeaseRenewer;
 import muster.engine.run.StateLock;
 import muster.postgres.RunAcknowledgements;
 import muster.postgres.reconcile.AcknowledgementLookup;
@@ -43,6 +37,7 @@ import muster.postgres.reconcile.Unsalvageable;
 import muster.sites.recovery.OpenFaults;
 import muster.sites.recovery.OpenReconciliation;
 import muster.sites.recovery.ReconciledServers;
+import muster.sites.recovery.RecoveryLock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +48,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reconcile",
         description = "Recover from a PostgreSQL split brain (two primaries).",
+        subcommands = {
+            SalvageTrialCommand.class,
+            KeptCopiesCommands.Listing.class,
+            KeptCopiesCommands.Open.class,
+            KeptCopiesCommands.Delete.class
+        },
         footer = {
             "",
             "Compares both primaries, saves the rows that only the losing one has, rewinds",
@@ -71,7 +72,7 @@ import picocli.CommandLine.Parameters;
             "  muster reconcile --servers 10.0.0.1,10.0.0.2 --ssh ~/.ssh/config",
             "  muster reconcile list          the kept copies of replaced data"
         })
-public final class ReconcileCommand implements Callable<Integer> {
+public final class ReconcileCommand extends MusterCommand {
 
     private static final int SPLIT = 1;
 
@@ -102,13 +103,6 @@ public final class ReconcileCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ReconcileCommand(CliContext context) {
-        this.context = context;
-    }
-
     /** Returns the flags that select the servers, as given before a subcommand. */
     ReconciledServerFlags servers() {
         return flags;
@@ -129,53 +123,43 @@ public final class ReconcileCommand implements Callable<Integer> {
             @Nullable StandbyVerification verification) {}
 
     @Override
-    public Integer call() throws InterruptedException {
-        AcknowledgementLookup acknowledgements = acknowledgements();
-        try (ReconciledServers servers = flags.open(context, !dryRun)) {
+    public Integer call() throws IOException, InterruptedException {
+        RunFolder folder = run == null ? null : state().find(run);
+        try (ReconciledServers servers = flags.open(context(), !dryRun)) {
             SplitBrain splitBrain = new SplitBrain(servers.site().members(), servers.access());
-            return dryRun ? inspect(splitBrain) : locked(servers, splitBrain, acknowledgements);
+            if (dryRun) {
+                return inspect(splitBrain);
+            }
+            return locked(
+                    servers,
+                    splitBrain,
+                    folder == null ? AcknowledgementLookup.NOBODY : new RunAcknowledgements(folder.evidence()));
         }
     }
 
     private WinnerSelection selection() {
-        return new WinnerSelection(new TerminalPrompt(context)::ask, winner, confirm, flags.command(context));
+        return new WinnerSelection(new TerminalPrompt(context())::ask, winner, confirm, flags.command(context()));
     }
 
     private int locked(ReconciledServers servers, SplitBrain splitBrain, AcknowledgementLookup acknowledgements)
             throws InterruptedException {
-        try (StateLock _ = StateLock.take(context.state(), context.command())) {
-            OpenFaults.requireNone(context.state());
-            try (SiteLock lock = SiteLock.take(
-                            servers.site(),
-                            context.command(),
-                            new LockRecord(context.state().heldLock()));
-                    // Continue if the lock is lost, for example after a halt. A halt does not stop recoveries.
-                    var _ = new LeaseRenewer(lock, why -> {})) {
+        try (StateLock _ = StateLock.take(state(), context().command())) {
+            OpenFaults.requireNone(state());
+            try (RecoveryLock _ =
+                    new RecoveryLock(servers.site(), state(), context().command())) {
                 return reconcile(servers, splitBrain, acknowledgements);
             }
         }
     }
 
-    private AcknowledgementLookup acknowledgements() {
-        if (run == null) {
-            return AcknowledgementLookup.NOBODY;
-        }
-        RunFolder folder = context.state().find(run);
-        try {
-            return new RunAcknowledgements(folder.evidence());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private int inspect(SplitBrain splitBrain) throws InterruptedException {
-        Optional<OpenReconciliation.Pending> open = OpenReconciliation.pending(context.sites());
+        Optional<OpenReconciliation.Pending> open = OpenReconciliation.pending(sites());
         if (open.isPresent()) {
             println("Open: %s. To continue: %s"
                     .formatted(open.get().description(), open.get().command()));
             return Exit.UNRECOVERED;
         }
-        Optional<SplitBrainReport> findings = compared(splitBrain);
+        Optional<SplitBrainReport> findings = compare(splitBrain);
         if (findings.isEmpty()) {
             return nothing(splitBrain);
         }
@@ -193,7 +177,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     private int reconcile(ReconciledServers servers, SplitBrain splitBrain, AcknowledgementLookup acknowledgements)
             throws InterruptedException {
-        Optional<StepJournal> open = OpenReconciliation.find(context.sites());
+        Optional<StepJournal> open = OpenReconciliation.find(sites());
         if (open.isPresent()) {
             try (StepJournal journal = open.get()) {
                 requireSame(servers, journal);
@@ -208,40 +192,35 @@ public final class ReconcileCommand implements Callable<Integer> {
                 journal.abandon();
             }
         }
-        Optional<SplitBrainReport> findings = compared(splitBrain);
+        Optional<SplitBrainReport> findings = compare(splitBrain);
         if (findings.isEmpty()) {
             return nothing(splitBrain);
         }
         if (!format.json()) {
             show(selection().seen(findings.get()), List.of(), false);
-            warnOfRoom(servers, findings.get());
+            warnOfDiskSpace(servers, findings.get());
         }
         WinnerSelection selection = selection();
-        String wins = selection.winner(findings.get());
-        SplitBrainReport report = selection.from(findings.get(), wins);
-        String loses = report.sides().getFirst().server();
+        String kept = selection.winner(findings.get());
+        SplitBrainReport report = selection.from(findings.get(), kept);
+        String rewound = report.sides().getFirst().server();
         if (!format.json()) {
-            context.terminal()
-                    .out()
-                    .print(new SplitBrainScreen(context.terminal().outStyle())
-                            .preconditions(Reconciliation.preconditions(splitBrain, wins)));
+            stdout().print(new SplitBrainScreen(terminal().outStyle())
+                    .preconditions(Reconciliation.preconditions(splitBrain, kept)));
         }
-        selection.requireConfirmation(wins, loses);
-        try (StepJournal journal =
-                Reconciliation.begin(splitBrain, context.state().reconciliations(), servers.id(), report)) {
+        selection.requireConfirmation(kept, rewound);
+        try (StepJournal journal = Reconciliation.begin(splitBrain, state().reconciliations(), servers.id(), report)) {
             return perform(servers, splitBrain, acknowledgements, journal);
         }
     }
 
-    private void warnOfRoom(ReconciledServers servers, SplitBrainReport findings) throws InterruptedException {
+    private void warnOfDiskSpace(ReconciledServers servers, SplitBrainReport findings) throws InterruptedException {
         for (SplitBrainReport each : List.of(findings, findings.mirrored())) {
             String server = each.sides().getFirst().server();
             LosingNode.CopySpace space =
                     servers.node(server, each.sides().getLast().server()).room();
             if (!space.fits()) {
-                context.terminal()
-                        .out()
-                        .print(new SplitBrainScreen(context.terminal().outStyle()).noRoom(server, space));
+                stdout().print(new SplitBrainScreen(terminal().outStyle()).noRoom(server, space));
             }
         }
     }
@@ -252,8 +231,7 @@ public final class ReconcileCommand implements Callable<Integer> {
                     CliError.ANOTHER_RECONCILIATION_INCOMPLETE.with(
                             journal.begun().loser()),
                     Suggestion.of(
-                            "%s",
-                            OpenReconciliation.command(context.sites(), journal).orElseThrow()),
+                            "%s", OpenReconciliation.command(sites(), journal).orElseThrow()),
                     null);
         }
     }
@@ -273,12 +251,12 @@ public final class ReconcileCommand implements Callable<Integer> {
                             "--confirm",
                             journal.begun().loser(),
                             "--accept-loss");
-            try (LiveLine line = liveLine()) {
+            try (LiveLine line = context().liveLine()) {
                 verification = new Reconciliation(
                                 splitBrain,
                                 servers::node,
                                 acknowledgements,
-                                new DataLossConfirmation(new TerminalPrompt(context)::ask, line, acceptLoss, command),
+                                new DataLossConfirmation(new TerminalPrompt(context())::ask, line, acceptLoss, command),
                                 new ReconcileProgress(line))
                         .run(journal);
             }
@@ -291,24 +269,19 @@ public final class ReconcileCommand implements Callable<Integer> {
                         journal.salvage().orElse(null),
                         verification));
             } else {
-                SplitBrainScreen screen =
-                        new SplitBrainScreen(context.terminal().outStyle());
-                context.terminal()
-                        .out()
-                        .print(screen.ending(
-                                journal.salvage().orElse(null),
-                                journal.done(ReconcileStep.KEEP).orElse(""),
-                                verification,
-                                context::shorten));
+                SplitBrainScreen screen = new SplitBrainScreen(terminal().outStyle());
+                stdout().print(screen.ending(
+                        journal.salvage().orElse(null),
+                        journal.done(ReconcileStep.KEEP).orElse(""),
+                        verification,
+                        context()::shorten));
                 if (journal.copied()) {
                     ShellCommand open =
                             servers.command().with("open", journal.begun().name());
-                    context.terminal().out().print(screen.kept(open.text()));
+                    stdout().print(screen.kept(open.text()));
                 }
                 if (journal.untried()) {
-                    context.terminal()
-                            .out()
-                            .print(screen.untried(servers.command().with("try").text()));
+                    stdout().print(screen.untried(servers.command().with("try").text()));
                 }
             }
             int exit = exit(verification, lost);
@@ -316,8 +289,8 @@ public final class ReconcileCommand implements Callable<Integer> {
         } catch (CodedException e) {
             if (journal.done(ReconcileStep.SALVAGE).isEmpty()) {
                 giveUp(journal, e);
-                throw e instanceof UserException operator && !operator.usage() && !operator.signalled()
-                        ? operator.withRemedy(next(servers, e))
+                throw e instanceof UserException refusal && !refusal.usage() && !refusal.signalled()
+                        ? refusal.withRemedy(next(servers, e))
                         : e;
             }
             throw UserException.unrecovered(
@@ -328,12 +301,12 @@ public final class ReconcileCommand implements Callable<Integer> {
     }
 
     private static Suggestion next(ReconciledServers servers, RuntimeException why) {
-        if (!(why instanceof UserException operator)) {
+        if (!(why instanceof UserException refusal)) {
             return Suggestion.of("%s", servers.command());
         }
-        return operator.remedy().contains(servers.command().text())
-                ? operator.suggestion()
-                : Suggestion.of("%s; then %s", operator.suggestion(), servers.command());
+        return refusal.remedy().contains(servers.command().text())
+                ? refusal.suggestion()
+                : Suggestion.of("%s; then %s", refusal.suggestion(), servers.command());
     }
 
     private static int exit(StandbyVerification verification, List<Unsalvageable> lost) {
@@ -358,32 +331,26 @@ public final class ReconcileCommand implements Callable<Integer> {
             print(new JsonOutput(findings, preconditions, null, null));
             return;
         }
-        SplitBrainScreen screen = new SplitBrainScreen(context.terminal().outStyle());
-        context.terminal().out().print(screen.show(findings));
+        SplitBrainScreen screen = new SplitBrainScreen(terminal().outStyle());
+        stdout().print(screen.show(findings));
         if (!preconditions.isEmpty()) {
-            context.terminal().out().print(screen.preconditions(preconditions));
+            stdout().print(screen.preconditions(preconditions));
         }
         if (last) {
-            context.terminal().out().print(screen.next());
+            stdout().print(screen.next());
         }
-        context.terminal().out().flush();
     }
 
     private void print(JsonOutput output) {
-        context.terminal().out().println(Codec.writeIndented(output));
+        stdout().println(Codec.writeIndented(output));
     }
 
     private void println(String sentence) {
-        Paragraph.wrap(sentence, Paragraph.COLUMNS)
-                .forEach(line -> context.terminal().err().println(line));
+        Paragraph.wrap(sentence, Paragraph.COLUMNS).forEach(line -> notice(line));
     }
 
-    LiveLine liveLine() {
-        return new LiveLine(context.terminal().err(), context.terminal().live(), context.columns());
-    }
-
-    private Optional<SplitBrainReport> compared(SplitBrain splitBrain) throws InterruptedException {
-        try (LiveLine line = liveLine()) {
+    private Optional<SplitBrainReport> compare(SplitBrain splitBrain) throws InterruptedException {
+        try (LiveLine line = context().liveLine()) {
             return splitBrain.inspect(new ReconcileProgress(line).comparing());
         }
     }

@@ -5,11 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.rehearsal.AttendedRehearsal;
 import muster.cli.rehearsal.GuidedRehearsal;
 import muster.cli.rehearsal.LabPageServers;
@@ -63,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "  muster runbook rehearse postgres-failover",
             "  muster runbook rehearse etcd-leader-kill --site prod"
         })
-public final class RehearseCommand implements Callable<Integer> {
+public final class RehearseCommand extends MusterCommand {
 
     @Parameters(paramLabel = "DRILL", description = "Name of an etcd or PostgreSQL drill.")
     private String name = "";
@@ -89,19 +86,12 @@ public final class RehearseCommand implements Callable<Integer> {
             description = "Name of the site; confirms a drill that exceeds its fault tolerance.")
     private @Nullable String confirm;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public RehearseCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (site == null) {
-            context.launcher().enterLab();
+            context().launcher().enterLab();
         }
-        SourcedDrill sourced = context.drills().find(name);
+        SourcedDrill sourced = context().drills().find(name);
         return site == null ? inLab(sourced) : onSite(sourced, site);
     }
 
@@ -111,27 +101,27 @@ public final class RehearseCommand implements Callable<Integer> {
             throw UserException.usage(
                     CliError.DRILL_NEEDS_K3S.with(drill.name()), Suggestion.of("muster runbook %s", drill.name()));
         }
-        Lab lab = Lab.require(context.state().lab());
+        Lab lab = Lab.require(state().lab());
         String text = RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE);
         List<PageCommand> page = PageCommand.of(text);
-        PageCommandRunner runner = new PageCommandRunner(context, lab, page);
-        if (!unattended && !record && context.terminal().answers()) {
-            return new GuidedRehearsal(context, lab, runner).lead(drill, PageStep.of(text)) ? Exit.OK : 1;
+        PageCommandRunner runner = new PageCommandRunner(context(), lab, page);
+        if (!unattended && !record && terminal().answers()) {
+            return new GuidedRehearsal(context(), lab, runner).lead(drill, PageStep.of(text)) ? Exit.OK : 1;
         }
         LabPageServers servers = new LabPageServers(lab, runner);
-        try (OpenCluster cluster = context.sites().drillCluster(drill.store())) {
+        try (OpenCluster cluster = sites().drillCluster(drill.store())) {
             BlastRadiusConfirmation confirmation =
-                    new BlastRadiusConfirmation(context, cluster.site().name());
+                    new BlastRadiusConfirmation(context(), cluster.site().name());
             return finish(sourced, SiteKind.lab, rehearsal(page).run(sourced, cluster, servers, confirmation));
         }
     }
 
     private int onSite(SourcedDrill sourced, String chosen) throws InterruptedException {
         Drill drill = sourced.drill();
-        SiteKind kind = RunbookCommand.kind(context, chosen);
-        SiteSession session = new SiteSession(context, chosen);
+        SiteKind kind = RunbookCommand.kind(context(), chosen);
+        SiteSession session = new SiteSession(context(), chosen);
         if (!kind.measures(drill)) {
-            AttendedRehearsal attended = new AttendedRehearsal(context, drill);
+            AttendedRehearsal attended = new AttendedRehearsal(context(), drill);
             return session.inside(attended.observation(), cluster -> {
                 List<PageCommand> page = page(drill, kind, chosen);
                 return finish(sourced, kind, attended.run(page, cluster, new SitePageServers(cluster, page)));
@@ -142,36 +132,36 @@ public final class RehearseCommand implements Callable<Integer> {
             List<PageCommand> page = page(drill, kind, chosen);
             SitePageServers servers = new SitePageServers(cluster, page);
             servers.requireWorking();
-            BlastRadiusConfirmation confirmation = new BlastRadiusConfirmation(context, confirm);
+            BlastRadiusConfirmation confirmation = new BlastRadiusConfirmation(context(), confirm);
             return finish(sourced, kind, rehearsal(page).run(sourced, cluster, servers, confirmation));
         });
     }
 
     private List<PageCommand> page(Drill drill, SiteKind kind, String chosen) {
-        return PageCommand.of(new PageAddresses(context.sites().registry().etcdUrls(chosen))
+        return PageCommand.of(new PageAddresses(sites().registry().etcdUrls(chosen))
                 .fill(RunbookFile.of(drill, kind, RunbookRecording.NONE)));
     }
 
     private UnattendedRehearsal rehearsal(List<PageCommand> page) {
-        return new UnattendedRehearsal(context, page, Duration.ofSeconds(after));
+        return new UnattendedRehearsal(context(), page, Duration.ofSeconds(after));
     }
 
     private int finish(SourcedDrill sourced, SiteKind kind, RehearsedPage result) {
         result.commands().forEach(this::print);
         if (!result.complete()) {
-            context.terminal().err().println("The fault was never active, so no command of the page was tried in it.");
+            notice("The fault was never active, so no command of the page was tried in it.");
             return 1;
         }
         if (record) {
-            context.terminal().err().println("Written: " + store(sourced.drill(), kind, result));
+            notice("Written: " + store(sourced.drill(), kind, result));
         }
         return result.verified() ? Exit.OK : 1;
     }
 
     private Path store(Drill drill, SiteKind kind, RehearsedPage result) {
-        RunbookFolder folder = RunbookCommand.installed(context);
+        RunbookFolder folder = RunbookCommand.installed(context());
         try {
-            RunbookRecording recording = PageRecorder.of(context, kind, result);
+            RunbookRecording recording = PageRecorder.of(context(), kind, result);
             return folder.record(
                     drill.name(),
                     kind.measures(drill)
@@ -183,13 +173,10 @@ public final class RehearseCommand implements Callable<Integer> {
     }
 
     private void print(RehearsedCommand each) {
-        Terminal terminal = context.terminal();
-        terminal.out()
-                .println("%s%n$ %s%n%s%n"
-                        .formatted(
-                                terminal.outStyle().strong(each.command().section()),
-                                each.command().text(),
-                                each.describe()));
-        terminal.out().flush();
+        stdout().println("%s%n$ %s%n%s%n"
+                .formatted(
+                        terminal().outStyle().strong(each.command().section()),
+                        each.command().text(),
+                        each.describe()));
     }
 }

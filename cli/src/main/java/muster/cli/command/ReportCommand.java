@@ -1,16 +1,12 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.flags.TraceFlags;
@@ -41,7 +37,7 @@ import picocli.CommandLine.Option;
             "  muster report etcd-leader-kill",
             "  muster report --explain linearizable"
         })
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends MusterCommand {
 
     @Mixin
     private RunParameter chosen = new RunParameter();
@@ -58,41 +54,28 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ReportCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         Optional<TraceCollector> collector = traces.collector();
-        RunFolder run = chosen.find(context);
-        try {
-            Evidence evidence = run.evidence();
-            Report report = RunFiles.report(context, run, evidence);
-            RunFiles.write(report, run);
-            print(report.findings(), run);
-            if (collector.isPresent()) {
-                TraceFlags.send(collector.get(), run, context.terminal());
-            }
-            return report.findings().exit();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        RunFolder run = chosen.find(context());
+        Evidence evidence = run.evidence();
+        Report report = RunFiles.report(context(), run, evidence);
+        RunFiles.write(report, run);
+        print(report.findings(), run);
+        if (collector.isPresent()) {
+            TraceFlags.send(collector.get(), run, terminal());
         }
+        return report.findings().exit();
     }
 
     private void print(Findings findings, RunFolder run) {
-        Terminal terminal = context.terminal();
         if (format.json()) {
-            terminal.out().println(Codec.writeIndented(findings));
+            stdout().println(Codec.writeIndented(findings));
             return;
         }
         if (explain.isEmpty()) {
-            terminal.out()
-                    .print(new FindingsScreen(terminal.outStyle()).show(findings, context.shorten(run.report("html"))));
-            terminal.out().flush();
+            stdout().print(new FindingsScreen(terminal().outStyle())
+                    .show(findings, context().shorten(run.report("html"))));
             return;
         }
         Findings.CheckResult checked = findings.verdicts().stream()
@@ -107,14 +90,12 @@ public final class ReportCommand implements Callable<Integer> {
                                                 .map(Findings.CheckResult::check)
                                                 .toList())),
                         "muster report"));
-        terminal.out()
-                .println("%s: %s. %s"
-                        .formatted(
-                                checked.check(), terminal.outStyle().verdict(checked.verdict()), checked.measured()));
-        Paragraph.wrap(checked.why(), Paragraph.COLUMNS).forEach(terminal.out()::println);
-        checked.witness().forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
+        stdout().println("%s: %s. %s"
+                .formatted(checked.check(), terminal().outStyle().verdict(checked.verdict()), checked.measured()));
+        Paragraph.wrap(checked.why(), Paragraph.COLUMNS).forEach(stdout()::println);
+        checked.witness().forEach(line -> stdout().println(Paragraph.labelled("  ", 2, line)));
         if (checked.counts() != null) {
-            counts(checked.counts()).forEach(line -> terminal.out().println(Paragraph.labelled("  ", 2, line)));
+            counts(checked.counts()).forEach(line -> stdout().println(Paragraph.labelled("  ", 2, line)));
         }
     }
 

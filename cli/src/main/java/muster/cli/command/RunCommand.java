@@ -1,8 +1,6 @@
 package muster.cli.command;
 
-import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
-import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
@@ -35,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  muster run postgres-failover --site prod",
             "  muster run ./my-drill.yaml -o json"
         })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends MusterCommand {
 
     @Parameters(paramLabel = "DRILL", description = "Drill name (see: muster drills), or path to a drill file.")
     private String drill = "";
@@ -67,30 +65,23 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public RunCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (site == null) {
-            context.launcher().enterLab();
+            context().launcher().enterLab();
         }
-        SourcedDrill sourced = context.drills().find(drill);
-        DrillCommandRunner drillRunner =
-                new DrillCommandRunner(context, format.json(), new BlastRadiusConfirmation(context, confirm), metrics);
+        SourcedDrill sourced = context().drills().find(drill);
+        DrillCommandRunner drillRunner = new DrillCommandRunner(
+                context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics);
         if (site != null) {
             lab.refuseWith("--site");
-            return new SiteSession(context, site, pods.set())
+            return new SiteSession(context(), site, pods.set())
                     .inside(sourced.drill(), cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
         }
         pods.refuseWithoutSite();
         SiteDrills.requireLab("run", sourced.drill());
-        Preflight.require(context.sites());
-        return new LabSession(context, keep)
+        Preflight.require(sites());
+        return new LabSession(context(), keep)
                 .forDrill(
                         sourced.drill(), lab, cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
     }

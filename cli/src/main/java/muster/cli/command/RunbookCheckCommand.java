@@ -10,11 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.engine.check.Quantities;
 import muster.engine.command.ForeignText;
@@ -44,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  muster runbook check",
             "  muster runbook check wiki/*.md -o json"
         })
-public final class RunbookCheckCommand implements Callable<Integer> {
+public final class RunbookCheckCommand extends MusterCommand {
 
     /** The index of a folder with pages, which is no page itself. */
     private static final String INDEX = "README.md";
@@ -58,13 +55,6 @@ public final class RunbookCheckCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public RunbookCheckCommand(CliContext context) {
-        this.context = context;
-    }
-
     /** A problem with the file that has it, and the command that repairs it. */
     record FileProblem(String file, Problem problem, String next) {}
 
@@ -73,7 +63,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
         RunbookCheck check = new RunbookCheck(this::current, LocalDate.now(ZoneOffset.UTC));
         List<Path> pages = new ArrayList<>();
         for (Path path :
-                files.isEmpty() ? List.of(RunbookCommand.installed(context).path()) : files) {
+                files.isEmpty() ? List.of(RunbookCommand.installed(context()).path()) : files) {
             pages.addAll(pagesAt(path));
         }
         if (pages.isEmpty()) {
@@ -85,23 +75,19 @@ public final class RunbookCheckCommand implements Callable<Integer> {
                 found.add(new FileProblem(page.toString(), problem, next(page, problem)));
             }
         }
-        Terminal terminal = context.terminal();
         if (format.json()) {
-            terminal.out().println(Codec.writeIndented(found));
+            stdout().println(Codec.writeIndented(found));
         } else {
-            found.forEach(each -> terminal.out()
-                    .println("%s:%d: %s%n  next: %s"
-                            .formatted(
-                                    ForeignText.line(each.file()),
-                                    each.problem().line(),
-                                    ForeignText.line(each.problem().text()),
-                                    ForeignText.line(each.next()))));
+            found.forEach(each -> stdout().println("%s:%d: %s%n  next: %s"
+                    .formatted(
+                            ForeignText.line(each.file()),
+                            each.problem().line(),
+                            ForeignText.line(each.problem().text()),
+                            ForeignText.line(each.next()))));
             if (found.isEmpty()) {
-                terminal.out()
-                        .println("%s checked, no problem found.".formatted(Quantities.count(pages.size(), "page")));
+                stdout().println("%s checked, no problem found.".formatted(Quantities.count(pages.size(), "page")));
             }
         }
-        terminal.out().flush();
         return found.isEmpty() ? Exit.OK : 1;
     }
 
@@ -123,10 +109,10 @@ public final class RunbookCheckCommand implements Callable<Integer> {
 
     private Optional<String> current(Stamp stamp) {
         Optional<SiteKind> kind = kind(stamp.site());
-        if (kind.isEmpty() || !context.drills().names().contains(stamp.drill())) {
+        if (kind.isEmpty() || !context().drills().names().contains(stamp.drill())) {
             return Optional.empty();
         }
-        Drill drill = context.drills().find(stamp.drill()).drill();
+        Drill drill = context().drills().find(stamp.drill()).drill();
         return Optional.of(RunbookFile.of(drill, kind.get(), recording(drill.name(), kind.get())));
     }
 
@@ -155,7 +141,7 @@ public final class RunbookCheckCommand implements Callable<Integer> {
 
     private RunbookRecording recording(String drill, SiteKind kind) {
         try {
-            return RunbookCommand.installed(context).recording(drill, kind);
+            return RunbookCommand.installed(context()).recording(drill, kind);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,6 @@ package muster.cli.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
@@ -24,6 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "runbook",
         description = "Print the runbook page of a drill, for people on call.",
+        subcommands = {RunbookCheckCommand.class, RehearseCommand.class},
         footer = {
             "",
             "The commands on a page are those of one kind of site, and none needs Muster.",
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  muster runbook --out wiki               all drills, with an index",
             "  muster runbook check wiki/*.md"
         })
-public final class RunbookCommand implements Callable<Integer> {
+public final class RunbookCommand extends MusterCommand {
 
     @Parameters(paramLabel = "DRILL", arity = "0..1", description = "Drill name, or path to a drill file.")
     private @Nullable String name;
@@ -52,24 +52,16 @@ public final class RunbookCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "Write DRILL.md into this directory.")
     private @Nullable Path out;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public RunbookCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws IOException {
         if (site != null && kind != null) {
             throw UserException.usage(CliError.SITE_WITH_FOR.with(), "leave out --for");
         }
         if (name != null) {
-            Drill drill = context.drills().find(name).drill();
+            Drill drill = context().drills().find(name).drill();
             String page = page(drill);
             if (out == null) {
-                context.terminal().out().print(page);
-                context.terminal().out().flush();
+                stdout().print(page);
             } else {
                 written(write(new RunbookFolder(out), drill, page));
             }
@@ -84,7 +76,7 @@ public final class RunbookCommand implements Callable<Integer> {
 
     private void all(RunbookFolder folder) throws IOException {
         SiteKind asked = chosen();
-        List<Drill> drills = context.drills().list().drills().stream()
+        List<Drill> drills = context().drills().list().drills().stream()
                 .map(SourcedDrill::drill)
                 .filter(drill -> asked == null || SiteKind.of(drill).contains(asked))
                 .toList();
@@ -105,7 +97,7 @@ public final class RunbookCommand implements Callable<Integer> {
         if (site.equals(SiteKind.lab.name())) {
             return SiteKind.lab;
         }
-        return kind(context, site);
+        return kind(context(), site);
     }
 
     private String page(Drill drill) throws IOException {
@@ -116,10 +108,10 @@ public final class RunbookCommand implements Callable<Integer> {
                     Suggestion.of("muster runbook %s", drill.name()));
         }
         SiteKind chosen = asked == null ? SiteKind.defaultFor(drill) : asked;
-        String page = RunbookFile.of(drill, chosen, installed(context).recording(drill.name(), chosen));
+        String page = RunbookFile.of(drill, chosen, installed(context()).recording(drill.name(), chosen));
         return site == null || asked == SiteKind.lab
                 ? page
-                : new PageAddresses(context.sites().registry().etcdUrls(site)).fill(page);
+                : new PageAddresses(sites().registry().etcdUrls(site)).fill(page);
     }
 
     /** Returns the kind of a site that the operator has added. */
@@ -142,12 +134,10 @@ public final class RunbookCommand implements Callable<Integer> {
 
     private static UserException unwritable(RunbookFolder folder, IOException cause) {
         return new UserException(
-                CliError.FOLDER_NOT_WRITTEN.with(folder.path(), cause),
-                "muster runbook --out /tmp/runbooks",
-                cause);
+                CliError.FOLDER_NOT_WRITTEN.with(folder.path(), cause), "muster runbook --out /tmp/runbooks", cause);
     }
 
     private void written(Path file) {
-        context.terminal().err().println("Written: " + file);
+        notice("Written: " + file);
     }
 }

@@ -2,7 +2,6 @@ package muster.cli.command;
 
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
@@ -12,6 +11,7 @@ import muster.cli.run.ReportFile;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
+import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
@@ -23,22 +23,16 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "runs",
         description = "List past runs, newest first.",
+        subcommands = {RunsCommand.Listing.class, RunsCommand.Show.class},
         footer = {"", "  muster runs list", "  muster runs show latest"})
-public final class RunsCommand implements Callable<Integer> {
+public final class RunsCommand extends MusterCommand {
 
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public RunsCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() {
-        return list(context, format);
+        return list(context(), format);
     }
 
     /**
@@ -52,27 +46,20 @@ public final class RunsCommand implements Callable<Integer> {
 
     /** {@code muster runs list}. */
     @Command(name = "list", description = "List past runs, newest first.")
-    public static final class Listing implements Callable<Integer> {
+    public static final class Listing extends MusterCommand {
 
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Listing(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() {
-            return list(context, format);
+            return list(context(), format);
         }
     }
 
     /** {@code muster runs show RUN}. */
     @Command(name = "show", description = "Show the results of a run.")
-    public static final class Show implements Callable<Integer> {
+    public static final class Show extends MusterCommand {
 
         @Mixin
         private RunParameter chosen = new RunParameter();
@@ -80,31 +67,20 @@ public final class RunsCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext context;
-
-        /** @param context the state folder, terminal, environment and arguments */
-        public Show(CliContext context) {
-            this.context = context;
-        }
-
         @Override
         public Integer call() {
-            Terminal terminal = context.terminal();
-            RunFolder run = chosen.find(context);
+            RunFolder run = chosen.find(context());
             if (!Files.exists(run.report("json"))) {
                 throw new UserException(
                         CliError.RUN_WITHOUT_REPORT.with(chosen.name()),
                         Suggestion.of("muster report %s", chosen.name()));
             }
             Findings findings = ReportFile.read(run);
-            terminal.out()
-                    .print(
-                            format.json()
-                                    ? Codec.writeIndented(findings) + "\n"
-                                    : new FindingsScreen(terminal.outStyle())
-                                            .show(findings, context.shorten(run.report("html"))));
-            terminal.out().flush();
-            return 0;
+            format.print(
+                    terminal(),
+                    findings,
+                    style -> new FindingsScreen(style).show(findings, context().shorten(run.report("html"))));
+            return Exit.OK;
         }
     }
 
@@ -114,11 +90,11 @@ public final class RunsCommand implements Callable<Integer> {
                 context.state().all().stream().map(run -> summary(context, run)).toList();
         if (format.json()) {
             terminal.out().println(Codec.writeIndented(summaries));
-            return 0;
+            return Exit.OK;
         }
         if (summaries.isEmpty()) {
             terminal.err().println("No runs yet. Next: muster run etcd-leader-kill");
-            return 0;
+            return Exit.OK;
         }
         for (Summary summary : summaries) {
             terminal.out()
@@ -126,7 +102,7 @@ public final class RunsCommand implements Callable<Integer> {
                             + (summary.exit() < 0 ? "?" : Integer.toString(summary.exit())));
             terminal.out().println(Paragraph.labelled("", 2, summary.sentence()));
         }
-        return 0;
+        return Exit.OK;
     }
 
     private static Summary summary(CliContext context, RunFolder run) {

@@ -1,9 +1,6 @@
 package muster.cli.command;
 
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.flags.ReconciledServerFlags;
 import muster.cli.reconcile.ReconcileProgress;
 import muster.cli.screen.LiveLine;
 import muster.engine.error.Exit;
@@ -15,7 +12,6 @@ import muster.postgres.reconcile.SplitBrain;
 import muster.postgres.reconcile.StepJournal;
 import muster.sites.recovery.ReconciledServers;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster reconcile try}. */
@@ -31,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "  muster reconcile try"
         })
-public final class SalvageTrialCommand implements Callable<Integer> {
+public final class SalvageTrialCommand extends ReconciledServersCommand {
 
     @Parameters(
             paramLabel = "RECONCILIATION",
@@ -39,33 +35,18 @@ public final class SalvageTrialCommand implements Callable<Integer> {
             description = "Name of the reconciliation, such as 20261121T064905Z (default: the last untried one).")
     private String name = "";
 
-    @Mixin
-    private ReconciledServerFlags flags = new ReconciledServerFlags();
-
-    private final CliContext context;
-    private final ReconcileCommand reconcile;
-
-    /**
-     * @param context the state folder, terminal, environment and arguments
-     * @param reconcile the parent command, whose flags count if this one has none
-     */
-    public SalvageTrialCommand(CliContext context, ReconcileCommand reconcile) {
-        this.context = context;
-        this.reconcile = reconcile;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        try (ReconciledServers servers = flags.or(reconcile.servers()).open(context, true);
-                StateLock _ = StateLock.take(context.state(), context.command());
-                StepJournal journal = StepJournal.untried(context.state().reconciliations(), name)
+        try (ReconciledServers servers = open(true);
+                StateLock _ = StateLock.take(state(), context().command());
+                StepJournal journal = StepJournal.untried(state().reconciliations(), name)
                         .orElseThrow(SalvageTrialCommand::nothing)) {
             if (!servers.id().equals(journal.begun().instanceId())) {
                 throw UserException.usage(
                         CliError.ANOTHER_CLUSTER.with(journal.begun().name()),
                         "name its servers, as in muster reconcile --site NAME try");
             }
-            try (LiveLine line = reconcile.liveLine()) {
+            try (LiveLine line = context().liveLine()) {
                 new Reconciliation(
                                 new SplitBrain(servers.site().members(), servers.access()),
                                 servers::node,

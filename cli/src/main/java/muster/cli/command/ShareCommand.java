@@ -1,16 +1,10 @@
 package muster.cli.command;
 
-import muster.engine.history.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.stream.Stream;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.flags.RunParameter;
 import muster.cli.run.RunFiles;
@@ -21,6 +15,7 @@ import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Evidence;
+import muster.engine.history.Folders;
 import muster.engine.history.RunFolder;
 import muster.pages.markup.PageFile;
 import muster.pages.share.IdentifierKind;
@@ -46,7 +41,7 @@ import picocli.CommandLine.Option;
             "  muster share",
             "  muster share etcd-leader-kill --out failover.html"
         })
-public final class ShareCommand implements Callable<Integer> {
+public final class ShareCommand extends MusterCommand {
 
     @Mixin
     private RunParameter chosen = new RunParameter();
@@ -60,29 +55,18 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(names = "--overwrite", description = "Overwrite an existing file.")
     private boolean overwrite;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public ShareCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
-        RunFolder run = chosen.find(context);
+    public Integer call() throws IOException {
+        RunFolder run = chosen.find(context());
         Path file = out == null ? defaultFile(run) : out;
-        try {
-            if (!overwrite && Files.exists(file)) {
-                throw new UserException(
-                        CliError.FILE_EXISTS.with(file),
-                        Suggestion.of("muster share %s --out %s --overwrite", chosen.name(), file));
-            }
-            write(file, page(shared(run)));
-            context.terminal().err().println("Written: %s. Check it before you share it.".formatted(file));
-            return Exit.OK;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (!overwrite && Files.exists(file)) {
+            throw new UserException(
+                    CliError.FILE_EXISTS.with(file),
+                    Suggestion.of("muster share %s --out %s --overwrite", chosen.name(), file));
         }
+        write(file, page(shared(run)));
+        notice("Written: %s. Check it before you share it.".formatted(file));
+        return Exit.OK;
     }
 
     /** Returns the default file name, which consists of the drill's name and the time, like the run's folder. */
@@ -100,8 +84,9 @@ public final class ShareCommand implements Callable<Integer> {
                 run,
                 drill,
                 text,
-                Observation.named(drill.name()).isPresent() || context.drills().holds(drill.name(), text),
-                Ledger.recoveredIn(context.state().ledger(), evidence.facts().run()));
+                Observation.named(drill.name()).isPresent()
+                        || context().drills().holds(drill.name(), text),
+                Ledger.recoveredIn(state().ledger(), evidence.facts().run()));
     }
 
     private String page(SharedRun shared) throws IOException {
@@ -118,9 +103,9 @@ public final class ShareCommand implements Callable<Integer> {
         Map<String, IdentifierKind> names = new LinkedHashMap<>();
         names.put(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip(), IdentifierKind.HOST);
         names.put(System.getProperty("user.name"), IdentifierKind.USER);
-        names.put(context.state().path().toString(), IdentifierKind.PATH);
-        names.put(context.home().toString(), IdentifierKind.PATH);
-        names.put(context.environment().getOrDefault("HOME", ""), IdentifierKind.PATH);
+        names.put(state().path().toString(), IdentifierKind.PATH);
+        names.put(context().home().toString(), IdentifierKind.PATH);
+        names.put(context().environment().getOrDefault("HOME", ""), IdentifierKind.PATH);
         return names;
     }
 
@@ -128,8 +113,7 @@ public final class ShareCommand implements Callable<Integer> {
         try {
             PageFile.put(file.toAbsolutePath(), page);
         } catch (IOException e) {
-            throw new UserException(
-                    CliError.FILE_NOT_WRITTEN.with(file, e), "muster share --out /tmp/report.html", e);
+            throw new UserException(CliError.FILE_NOT_WRITTEN.with(file, e), "muster share --out /tmp/report.html", e);
         }
     }
 }

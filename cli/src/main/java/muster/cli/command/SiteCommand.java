@@ -1,11 +1,9 @@
 package muster.cli.command;
 
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
@@ -16,21 +14,18 @@ import muster.cli.screen.SiteListScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.status.KnownNode;
-import muster.kubernetes.status.SiteSnapshot;
-import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
 import muster.sites.SiteDrills;
 import muster.sites.cleanup.SiteRemoval;
+import muster.sites.doctor.AddedSite;
 import muster.sites.doctor.HostRegistration;
-import muster.sites.recovery.UnregisteredCluster;
+import muster.sites.doctor.K3sRegistration;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
 import muster.sites.registry.SiteFaultPolicy;
 import muster.sites.registry.SiteRegistry;
-import muster.sites.status.SiteStatusCollector;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +36,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "site",
         description = "Manage sites: your own clusters, on K3s or plain hosts.",
+        subcommands = {
+            SiteCommand.Add.class,
+            SiteCommand.Listing.class,
+            SiteCommand.Show.class,
+            SiteShellCommand.class,
+            SiteCommand.Allow.class,
+            SiteCommand.Deny.class,
+            SiteCommand.Remove.class
+        },
         footer = {
             "",
             "Drills run on a site only after muster site allow.",
@@ -54,26 +58,19 @@ import picocli.CommandLine.Parameters;
             "  muster site allow prod --nodes n2,n3 --faults kill,stop --hours 09:00-17:00",
             "  muster site deny prod"
         })
-public final class SiteCommand implements Callable<Integer> {
+public final class SiteCommand extends MusterCommand {
 
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext cli;
-
-    /** @param cli the state folder, terminal, environment and arguments */
-    public SiteCommand(CliContext cli) {
-        this.cli = cli;
-    }
-
     @Override
     public Integer call() {
-        return list(cli, format);
+        return list(context(), format);
     }
 
     /** {@code muster site add NAME}. */
     @Command(name = "add", description = "Add a cluster as a site. Does not change the cluster.")
-    public static final class Add implements Callable<Integer> {
+    public static final class Add extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "New site name, such as prod.")
         private String name = "";
@@ -82,7 +79,7 @@ public final class SiteCommand implements Callable<Integer> {
         private @Nullable Path kubeconfig;
 
         @Option(names = "--context", paramLabel = "NAME", description = "Context in the kubeconfig file.")
-        private @Nullable String context;
+        private @Nullable String kubeContext;
 
         @Mixin
         private HostFlags hosts = new HostFlags();
@@ -99,13 +96,6 @@ public final class SiteCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Add(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() throws InterruptedException {
             SiteRegistry.requireName(name);
@@ -114,83 +104,54 @@ public final class SiteCommand implements Callable<Integer> {
                         CliError.SITE_NAME_RESERVED.with(name),
                         "muster site add prod --kubeconfig FILE --context NAME");
             }
-            if (cli.sites().registry().has(name)) {
+            if (sites().registry().has(name)) {
                 throw UserException.usage(
                         CliError.SITE_EXISTS.with(name), Suggestion.of("muster site remove %s", name));
             }
             SiteFlags.requireOneAccess(ssh, agent);
             @Nullable
             Path configuration = ssh == null ? null : ssh.toAbsolutePath().normalize();
-            if (hosts.given()) {
-                if (kubeconfig != null || context != null || agent) {
-                    throw UserException.usage(
-                            CliError.CLUSTER_FLAGS_WITH_HOST_FLAGS.with(),
-                            "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
-                }
-                HostRegistration.AddedSite added =
-                        new HostRegistration(cli.sites()).add(name, hosts.hosts(), configuration);
-                added.notices().forEach(notice -> cli.terminal().err().println("muster: " + notice));
-                return show(cli, added.entry(), format);
+            AddedSite added = hosts.given() ? addHosts(configuration) : addK3s(configuration);
+            added.notices().forEach(notice -> notice("muster: " + notice));
+            return show(context(), added.entry(), format);
+        }
+
+        private AddedSite addHosts(@Nullable Path configuration) throws InterruptedException {
+            if (kubeconfig != null || kubeContext != null || agent) {
+                throw UserException.usage(
+                        CliError.CLUSTER_FLAGS_WITH_HOST_FLAGS.with(),
+                        "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
             }
-            if (kubeconfig == null || context == null) {
+            return new HostRegistration(sites()).add(name, hosts.hosts(), configuration);
+        }
+
+        private AddedSite addK3s(@Nullable Path configuration) throws InterruptedException {
+            if (kubeconfig == null || kubeContext == null) {
                 throw UserException.usage(
                         CliError.SITE_WITHOUT_SERVERS.with(),
                         Suggestion.of("muster site add %s --kubeconfig FILE --context NAME", name));
             }
-            return cluster(Kubeconfig.read(kubeconfig.toAbsolutePath().normalize(), context), context, configuration);
-        }
-
-        private int cluster(Kubeconfig read, String context, @Nullable Path configuration) throws InterruptedException {
-            K3sCluster cluster = new K3sCluster(name, read, configuration, agent, false);
-            try (SiteStatusCollector collector = new SiteStatusCollector(cli.sites(), cluster)) {
-                SiteSnapshot snapshot = collector.survey();
-                if (snapshot.api() == null) {
-                    throw new UserException(
-                            CliError.SITE_NOT_ADDED.with(name, snapshot.apiDescription()),
-                            Suggestion.of(
-                                    "kubectl --kubeconfig %s --context %s version; if etcd has lost quorum: %s",
-                                    read.file(), context, UnregisteredCluster.suggestion(List.of())));
-                }
-                snapshot.requireWellFormed();
-                SiteEntry entry = new SiteEntry(
-                        name,
-                        read.file().toString(),
-                        context,
-                        configuration == null ? null : configuration.toString(),
-                        agent,
-                        null,
-                        null);
-                cli.sites().registry().put(entry);
-                cli.sites().registry().remember(name, snapshot.nodes());
-                snapshot.closed().forEach((node, why) -> cli.terminal().err().println("muster: " + why));
-                return show(cli, entry, format);
-            }
+            Kubeconfig read = Kubeconfig.read(kubeconfig.toAbsolutePath().normalize(), kubeContext);
+            return new K3sRegistration(sites()).add(name, read, configuration, agent);
         }
     }
 
     /** {@code muster site list}. */
     @Command(name = "list", description = "List the sites.")
-    public static final class Listing implements Callable<Integer> {
+    public static final class Listing extends MusterCommand {
 
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Listing(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() {
-            return list(cli, format);
+            return list(context(), format);
         }
     }
 
     /** {@code muster site show NAME}. */
     @Command(name = "show", description = "Show the address, nodes and allowed faults of a site.")
-    public static final class Show implements Callable<Integer> {
+    public static final class Show extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "Site name.")
         private String name = "";
@@ -198,22 +159,15 @@ public final class SiteCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Show(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() {
-            return show(cli, cli.sites().registry().find(name), format);
+            return show(context(), sites().registry().find(name), format);
         }
     }
 
     /** {@code muster site remove NAME}. */
     @Command(name = "remove", description = "Remove a site from Muster. Does not change the cluster.")
-    public static final class Remove implements Callable<Integer> {
+    public static final class Remove extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "Site name.")
         private String name = "";
@@ -221,31 +175,24 @@ public final class SiteCommand implements Callable<Integer> {
         @Option(names = "--gone", description = "Discard open faults too: the servers no longer exist.")
         private boolean gone;
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Remove(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() {
-            SiteRemoval removal = new SiteRemoval(cli.sites(), name);
-            PrintStream err = cli.terminal().err();
+            SiteRemoval removal = new SiteRemoval(sites(), name);
+
             if (gone) {
-                removal.forgetGone(cli.command())
-                        .forEach(text -> err.println("closed: %s; %s no longer exists".formatted(text, name)));
+                removal.forgetGone(context().command())
+                        .forEach(text -> notice("closed: %s; %s no longer exists".formatted(text, name)));
             } else {
                 removal.forget();
             }
-            err.println("Removed site %s.".formatted(name));
+            notice("Removed site %s.".formatted(name));
             return Exit.OK;
         }
     }
 
     /** {@code muster site allow NAME}. */
     @Command(name = "allow", description = "Allow drills on a site. Replaces earlier limits.")
-    public static final class Allow implements Callable<Integer> {
+    public static final class Allow extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "Site name.")
         private String name = "";
@@ -273,30 +220,23 @@ public final class SiteCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Allow(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() {
-            SiteEntry entry = cli.sites().registry().find(name);
+            SiteEntry entry = sites().registry().find(name);
             requireNodes();
             requireHours();
             SiteDrills.requireFaults(entry, faults);
             @Nullable
             String zone = hours == null ? null : ZoneId.systemDefault().getId();
             SiteEntry allowed = entry.with(new SiteEntry.Allowance(nodes, faults, hours, zone));
-            cli.sites().registry().put(allowed);
-            return show(cli, allowed, format);
+            sites().registry().put(allowed);
+            return show(context(), allowed, format);
         }
 
         private void requireNodes() {
-            PlainHosts hosts = cli.sites().registry().find(name).hosts();
+            PlainHosts hosts = sites().registry().find(name).hosts();
             List<String> known = hosts == null
-                    ? cli.sites().registry().nodes(name).stream()
+                    ? sites().registry().nodes(name).stream()
                             .map(KnownNode::name)
                             .toList()
                     : hosts.nodes();
@@ -319,7 +259,7 @@ public final class SiteCommand implements Callable<Integer> {
 
     /** {@code muster site deny NAME}. */
     @Command(name = "deny", description = "Forbid all drills on a site.")
-    public static final class Deny implements Callable<Integer> {
+    public static final class Deny extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "Site name.")
         private String name = "";
@@ -327,42 +267,25 @@ public final class SiteCommand implements Callable<Integer> {
         @Mixin
         private OutputFlags format = new OutputFlags();
 
-        private final CliContext cli;
-
-        /** @param cli the state folder, terminal, environment and arguments */
-        public Deny(CliContext cli) {
-            this.cli = cli;
-        }
-
         @Override
         public Integer call() {
-            SiteEntry denied = cli.sites().registry().find(name).with(null);
-            cli.sites().registry().put(denied);
-            return show(cli, denied, format);
+            SiteEntry denied = sites().registry().find(name).with(null);
+            sites().registry().put(denied);
+            return show(context(), denied, format);
         }
     }
 
-    private static int list(CliContext cli, OutputFlags format) {
-        Terminal terminal = cli.terminal();
-        List<SiteEntry> sites = cli.sites().registry().all();
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(sites) + "\n"
-                                : new SiteListScreen(terminal.outStyle()).list(sites));
-        terminal.out().flush();
+    private static int list(CliContext context, OutputFlags format) {
+        Terminal terminal = context.terminal();
+        List<SiteEntry> sites = context.sites().registry().all();
+        format.print(terminal, sites, style -> new SiteListScreen(style).list(sites));
         return Exit.OK;
     }
 
-    private static int show(CliContext cli, SiteEntry site, OutputFlags format) {
-        Terminal terminal = cli.terminal();
-        SiteDetails details = new SiteDetails(site, cli.sites().registry().nodes(site.name()));
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(details) + "\n"
-                                : new SiteListScreen(terminal.outStyle()).show(site, details.nodes()));
-        terminal.out().flush();
+    private static int show(CliContext context, SiteEntry site, OutputFlags format) {
+        Terminal terminal = context.terminal();
+        SiteDetails details = new SiteDetails(site, context.sites().registry().nodes(site.name()));
+        format.print(terminal, details, style -> new SiteListScreen(style).show(site, details.nodes()));
         return Exit.OK;
     }
 

@@ -5,8 +5,6 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.InteractiveProgram;
 import muster.engine.exam.CommandLog;
 import muster.engine.exam.TypedCommand;
@@ -27,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  muster site shell home n1",
             "  muster site shell home postgres-0    psql connects to its server"
         })
-public final class SiteShellCommand implements Callable<Integer> {
+public final class SiteShellCommand extends MusterCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Site name.")
     private String name = "";
@@ -35,24 +33,16 @@ public final class SiteShellCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "SERVER", description = "Node or pod, such as n1 or postgres-0.")
     private String server = "";
 
-    private final CliContext cli;
-
-    /** @param cli the state folder, terminal, environment and arguments */
-    public SiteShellCommand(CliContext cli) {
-        this.cli = cli;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        CommandLog log = new CommandLog(cli.state().typedCommands(name));
+        CommandLog log = new CommandLog(state().typedCommands(name));
         // The command's own streams would remove the escape sequences of the shell's programs.
         RecordedShell shell = new RecordedShell(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
                 text -> log.add(new TypedCommand(Instant.now().truncatedTo(ChronoUnit.SECONDS), server, text)));
-        var command =
-                SiteShell.command(cli.sites(), name, server, cli.terminal().answers(), shell.command(server));
+        var command = SiteShell.command(sites(), name, server, terminal().answers(), shell.command(server));
         if (log.begun()) {
-            cli.terminal().err().println("Muster records the commands that you type here, for the result.");
+            notice("Muster records the commands that you type here, for the result.");
         }
         return InteractiveProgram.run(command, shell);
     }

@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import muster.catalog.DurationFormat;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.flags.ClusterSelection;
 import muster.cli.flags.EndpointFlags;
@@ -48,7 +46,7 @@ import picocli.CommandLine.Option;
             "  muster status --servers postgresql://10.0.0.1/app,postgresql://10.0.0.2/app",
             "  muster status -o json"
         })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends MusterCommand {
 
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
@@ -87,13 +85,6 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private ScrapeFlag scrape = new ScrapeFlag();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public StatusCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (scrape.address() != null && !watch) {
@@ -106,7 +97,7 @@ public final class StatusCommand implements Callable<Integer> {
                         UserException.usage(CliError.INVALID_TIMEOUT.with(timeout), "muster status --timeout 3s"));
         List<StatusSource> sources = sources();
         try {
-            return new StatusWatch(context, format, sources, deadline, scrape.address()).show(watch);
+            return new StatusWatch(context(), format, sources, deadline, scrape.address()).show(watch);
         } finally {
             sources.forEach(StatusSource::close);
         }
@@ -118,24 +109,24 @@ public final class StatusCommand implements Callable<Integer> {
             if (members) {
                 throw UserException.usage(CliError.SITE_WITH_ENDPOINTS.with(), "muster status --site NAME");
             }
-            return sites();
+            return siteSources();
         }
         if (credentialsFor != null) {
             throw UserException.usage(CliError.STATEFULSET_NEEDS_SITE.with(), "add --site NAME");
         }
         if (members) {
             return List.of(StatusSource.addresses(
-                    context.sites(),
+                    sites(),
                     endpoints.given() ? endpoints.members() : List.of(),
                     endpoints.given() ? endpoints.access() : EtcdAccess.plaintext(),
                     servers.given() ? servers.members() : List.of()));
         }
-        context.launcher().enterLab();
-        ClusterSelection.requireLab(context, ShellCommand.of("muster", "status"));
-        return List.of(StatusSource.lab(context.sites()));
+        context().launcher().enterLab();
+        ClusterSelection.requireLab(context(), ShellCommand.of("muster", "status"));
+        return List.of(StatusSource.lab(sites()));
     }
 
-    private List<StatusSource> sites() {
+    private List<StatusSource> siteSources() {
         List<SiteFlags> selected = site.each();
         if (selected.size() > 1 && credentialsFor != null) {
             throw UserException.usage(CliError.STATEFULSET_NEEDS_ONE_SITE.with(), "remove the other sites");
@@ -156,15 +147,15 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private StatusSource source(SiteFlags one) {
-        Optional<SiteEntry> hosts = one.hosts(context);
+        Optional<SiteEntry> hosts = one.hosts(context());
         if (hosts.isPresent() && credentialsFor != null) {
             throw UserException.usage(
                     CliError.PODS_NEED_K3S.with(hosts.get().name()),
                     Suggestion.of("muster status --site %s", hosts.get().name()));
         }
         return hosts.isPresent()
-                ? StatusSource.hosts(context.sites(), hosts.get())
+                ? StatusSource.hosts(sites(), hosts.get())
                 : StatusSource.k3s(
-                        context.sites(), one.place(context), credentialsFor == null ? null : PodSet.of(credentialsFor));
+                        sites(), one.place(context()), credentialsFor == null ? null : PodSet.of(credentialsFor));
     }
 }

@@ -1,20 +1,15 @@
 package muster.cli.command;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.screen.TimelineScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.telemetry.timeline.EventTimeline;
 import muster.telemetry.timeline.RunTimeline;
@@ -38,7 +33,7 @@ import picocli.CommandLine.Option;
             "  muster timeline etcd-leader-kill",
             "  muster timeline --shiviz run.log     for https://bestchai.bitbucket.io/shiviz/"
         })
-public final class TimelineCommand implements Callable<Integer> {
+public final class TimelineCommand extends MusterCommand {
 
     @Mixin
     private RunParameter chosen = new RunParameter();
@@ -49,33 +44,15 @@ public final class TimelineCommand implements Callable<Integer> {
     @Mixin
     private OutputFlags format = new OutputFlags();
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public TimelineCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
-    public Integer call() {
-        RunFolder run = chosen.find(context);
-        EventTimeline timeline;
-        try {
-            timeline = RunTimeline.of(run.evidence(), ServerLogs.read(run.serverLogs()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public Integer call() throws IOException {
+        RunFolder run = chosen.find(context());
+        EventTimeline timeline = RunTimeline.of(run.evidence(), ServerLogs.read(run.serverLogs()));
         if (shiviz != null) {
             export(timeline, shiviz);
             return Exit.OK;
         }
-        Terminal terminal = context.terminal();
-        terminal.out()
-                .print(
-                        format.json()
-                                ? Codec.writeIndented(timeline) + "\n"
-                                : new TimelineScreen(terminal.outStyle()).show(timeline));
-        terminal.out().flush();
+        format.print(terminal(), timeline, style -> new TimelineScreen(style).show(timeline));
         return Exit.OK;
     }
 
@@ -88,6 +65,6 @@ public final class TimelineCommand implements Callable<Integer> {
                     Suggestion.of("muster timeline %s --shiviz /tmp/run.log", chosen.name()),
                     e);
         }
-        context.terminal().err().println("Written: %s".formatted(context.shorten(file)));
+        notice("Written: %s".formatted(context().shorten(file)));
     }
 }

@@ -2,10 +2,7 @@ package muster.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import muster.catalog.SourcedDrill;
-import muster.cli.context.CliContext;
-import muster.cli.context.Terminal;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
@@ -29,7 +26,7 @@ import picocli.CommandLine.Option;
             "",
             "  muster tour"
         })
-public final class TourCommand implements Callable<Integer> {
+public final class TourCommand extends MusterCommand {
 
     /** The drills of the tour, in order, each with what it teaches. */
     private enum Lesson {
@@ -56,21 +53,13 @@ public final class TourCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "Keep the lab that this command started.")
     private boolean keep;
 
-    private final CliContext context;
-
-    /** @param context the state folder, terminal, environment and arguments */
-    public TourCommand(CliContext context) {
-        this.context = context;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        return new LabSession(context, keep).withBothStores(_ -> visit());
+        return new LabSession(context(), keep).withBothStores(_ -> visit());
     }
 
     private int visit() throws InterruptedException {
-        Terminal terminal = context.terminal();
-        TourScreen screen = new TourScreen(terminal.outStyle());
+        TourScreen screen = new TourScreen(terminal().outStyle());
         List<Integer> exits = new ArrayList<>();
         int number = 0;
         for (Lesson stop : Lesson.values()) {
@@ -80,25 +69,22 @@ public final class TourCommand implements Callable<Integer> {
             if (findings.exit() >= NOT_COMPLETE) {
                 return findings.exit();
             }
-            terminal.out()
-                    .print(screen.stop(
-                            "%d of %d".formatted(number, Lesson.values().length),
-                            findings.facts().title(),
-                            findings.sentence(),
-                            stop.lesson));
-            terminal.out().flush();
+            stdout().print(screen.stop(
+                    "%d of %d".formatted(number, Lesson.values().length),
+                    findings.facts().title(),
+                    findings.sentence(),
+                    stop.lesson));
         }
-        terminal.out().print(screen.end());
-        terminal.out().flush();
+        stdout().print(screen.end());
         return exits.stream().filter(exit -> exit != 0).findFirst().orElse(0);
     }
 
     private Findings rehearse(String name) throws InterruptedException {
-        SourcedDrill drill = context.drills().find(name);
-        try (OpenCluster cluster = context.sites().drillCluster(drill.drill().store())) {
+        SourcedDrill drill = context().drills().find(name);
+        try (OpenCluster cluster = sites().drillCluster(drill.drill().store())) {
             BlastRadiusConfirmation confirmation =
-                    new BlastRadiusConfirmation(context, cluster.site().name());
-            return new DrillCommandRunner(context, false, confirmation, new MetricsFlags())
+                    new BlastRadiusConfirmation(context(), cluster.site().name());
+            return new DrillCommandRunner(context(), false, confirmation, new MetricsFlags())
                     .rehearse(drill.drill(), drill.text(), cluster)
                     .findings();
         }

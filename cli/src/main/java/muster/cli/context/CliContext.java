@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import muster.catalog.DrillFolder;
+import muster.cli.screen.LiveLine;
 import muster.engine.history.Passwords;
 import muster.engine.history.StateFolder;
 import muster.lab.MachineNetwork;
@@ -65,6 +66,11 @@ public record CliContext(
     /** Returns Muster's version. */
     public String version() {
         return Version.current();
+    }
+
+    /** Starts a line of progress on standard error. The caller closes it. */
+    public LiveLine liveLine() {
+        return new LiveLine(terminal.err(), terminal.live(), columns());
     }
 
     /** Returns the assumed width of the terminal. */

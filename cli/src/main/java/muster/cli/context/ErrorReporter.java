@@ -1,16 +1,13 @@
 package muster.cli.context;
 
-import muster.engine.command.Suggestion;
-import muster.engine.error.UserException;
-import muster.engine.error.FileErrors;
-import java.nio.file.FileSystemException;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +17,12 @@ import muster.catalog.shape.SpellingSuggestion;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
+import muster.engine.command.Suggestion;
 import muster.engine.error.CodedException;
 import muster.engine.error.ErrorMessage;
 import muster.engine.error.Exit;
+import muster.engine.error.FileErrors;
+import muster.engine.error.UserException;
 import muster.engine.history.Passwords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -99,7 +99,9 @@ public final class ErrorReporter
             existing = existing.getParent();
         }
         return new UserException(
-                CliError.FILE_INACCESSIBLE.with(failure.getFile(), failure), Suggestion.of("ls -ld %s", existing), failure);
+                CliError.FILE_INACCESSIBLE.with(failure.getFile(), failure),
+                Suggestion.of("ls -ld %s", existing),
+                failure);
     }
 
     private int report(CodedException coded) {

@@ -51,8 +51,7 @@ public final class InteractiveProgram {
             return program.start();
         } catch (IOException e) {
             String name = program.command().getFirst();
-            throw new UserException(
-                    CliError.PROGRAM_NOT_STARTED.with(name, e), Suggestion.of("install %s", name), e);
+            throw new UserException(CliError.PROGRAM_NOT_STARTED.with(name, e), Suggestion.of("install %s", name), e);
         }
     }
 }

@@ -46,7 +46,6 @@ public final class ManualStepPrompt implements ManualStep {
     public void ask(String what) throws InterruptedException {
         // Erase the live line, if there is one.
         terminal.err().printf("%s  >> %s, then press Enter%n", terminal.live() ? TerminalCode.ERASE_LINE : "", what);
-        terminal.err().flush();
         try {
             int typed = 0;
             while (typed != '\n') {

@@ -22,7 +22,6 @@ public final class TerminalPrompt {
             return null;
         }
         context.terminal().err().print(text);
-        context.terminal().err().flush();
         try {
             return line();
         } catch (IOException e) {

@@ -40,7 +40,7 @@ public final class ExerciseClock {
     public Duration run(Exercise exercise, Supplier<String> progress) {
         Terminal terminal = context.terminal();
         Instant start = Instant.now();
-        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+        try (LiveLine line = context.liveLine()) {
             line.set(() -> "  %s. %sEnter ends.".formatted(left(exercise.length(), start), progress.get()));
             var _ = new TerminalPrompt(context).ask("");
         }

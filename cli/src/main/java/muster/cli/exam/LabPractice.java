@@ -67,7 +67,6 @@ public final class LabPractice implements PracticeCluster {
                                                                 "%s# %s".formatted(command.member(), command.text()))))
                                         .toList(),
                                 "muster practice --level %d --seed %d".formatted(level, seed)));
-        terminal.out().flush();
         return result.repaired() == null ? 1 : 0;
     }
 

@@ -119,7 +119,6 @@ public final class SitePractice {
                         "%s# %s".formatted(command.member(), command.text()))));
         Terminal terminal = context.terminal();
         terminal.out().print(new PracticeScreen(terminal.outStyle()).debriefing(result, others, again));
-        terminal.out().flush();
     }
 
     /**

@@ -31,7 +31,7 @@ public final class K3sFlags {
      *
      * @throws UserException if the flags are incomplete, or if such a lab is impossible
      */
-    public Optional<K3sLabSpec> order() {
+    public Optional<K3sLabSpec> spec() {
         if (servers != null) {
             return Optional.of(K3sLabSpec.of(servers, program, images));
         }

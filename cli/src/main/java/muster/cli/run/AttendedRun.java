@@ -135,7 +135,7 @@ public final class AttendedRun {
                 .plan(
                         drill,
                         StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE));
-        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+        try (LiveLine line = context.liveLine()) {
             Runner runner =
                     new Runner(cluster.runContext(), context.state(), List.of(subscriber, this::noticeBegin), _ -> {});
             Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attend(runner, activity, line));

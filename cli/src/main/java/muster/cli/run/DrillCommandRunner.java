@@ -97,7 +97,7 @@ public final class DrillCommandRunner {
     private RunFolder run(RunRequest request, OpenCluster cluster, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
         Terminal terminal = context.terminal();
-        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+        try (LiveLine line = context.liveLine()) {
             DrillProgress progress = new DrillProgress(line, terminal.errStyle());
             try (DrillMonitoring drillMonitoring = DrillMonitoring.begin(
                     context, monitoring, cluster.site(), request, warning -> line.println("  " + warning))) {
@@ -143,12 +143,10 @@ public final class DrillCommandRunner {
         Terminal terminal = context.terminal();
         if (json) {
             terminal.out().println(Codec.writeIndented(findings));
-            terminal.out().flush();
             return;
         }
         String path = context.shorten(latest(folder));
         terminal.out().print(new FindingsScreen(terminal.outStyle()).show(findings, path));
-        terminal.out().flush();
     }
 
     /** Returns the report's path through the link to the latest run, which is short enough for one line. */

@@ -56,7 +56,7 @@ public final class LabUpProgress {
     private Lab.Started start(LabSpec spec, boolean ephemeral) throws InterruptedException {
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
-        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns())) {
+        try (LiveLine line = context.liveLine()) {
             Lab.Started started =
                     Lab.up(context.state().lab(), spec, ephemeral, text -> line.set(() -> "lab: " + text));
             line.set(null);
@@ -76,7 +76,7 @@ public final class LabUpProgress {
         K3sLabSite site = new K3sLabSite(context.sites());
         Terminal terminal = context.terminal();
         long before = System.nanoTime();
-        try (LiveLine line = new LiveLine(terminal.err(), terminal.live(), context.columns());
+        try (LiveLine line = context.liveLine();
                 SignalCancellation cancelling = SignalCancellation.thisThread()) {
             try {
                 K3sLab.Started started = site.up(spec, text -> showPhase(line, text));

@@ -3,17 +3,33 @@ package muster.cli.run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.List;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.history.StateFolder;
 import muster.engine.report.Findings;
+import muster.engine.report.comparison.JudgedRun;
 
 /** Reads a run's {@code report.json}. */
 public final class ReportFile {
 
     private ReportFile() {}
+
+    /** Returns every run that has a report, newest first. */
+    public static List<JudgedRun> all(StateFolder state) {
+        return state.all().stream()
+                .filter(run -> Files.exists(run.report("json")))
+                .map(run -> named(state, run))
+                .toList();
+    }
+
+    /** Returns the findings of a run with the name by which commands find it. */
+    public static JudgedRun named(StateFolder state, RunFolder run) {
+        return new JudgedRun(state.runs().relativize(run.path()).toString(), read(run));
+    }
 
     /**
      * Returns the findings of a run.

@@ -28,20 +28,16 @@ public final class TerminalStream extends PrintStream {
         return target;
     }
 
-    /** Receives all output as UTF-8. A character is never split between two calls. */
+    /** Receives all output as UTF-8, and passes it on at once. A character is never split between two calls. */
     @Override
     public void write(byte[] bytes, int offset, int length) {
         target.print(ascii.replace(printable(new String(bytes, offset, length, StandardCharsets.UTF_8))));
+        target.flush();
     }
 
     @Override
     public void write(int single) {
         write(new byte[] {(byte) single}, 0, 1);
-    }
-
-    @Override
-    public void flush() {
-        target.flush();
     }
 
     private static String printable(String text) {

@@ -146,7 +146,6 @@ public record StatusWatch(
         } else {
             terminal.out().print(screens(documents) + (repeatedly ? "\n" : ""));
         }
-        terminal.out().flush();
         return documents.stream().map(StatusDocument::exit).reduce(0, StoreStatuses::worse);
     }
 }

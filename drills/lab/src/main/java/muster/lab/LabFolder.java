@@ -1,6 +1,5 @@
 package muster.lab;
 
-import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,16 +8,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import muster.engine.error.UserException;
 import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
+import muster.engine.history.Folders;
 
 /**
  * The paths of a lab's files.

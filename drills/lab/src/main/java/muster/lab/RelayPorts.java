@@ -47,7 +47,7 @@ final class RelayPorts {
         try {
             return bind(Collections.nCopies(count, 0));
         } catch (IOException e) {
-            throw new UserException(LabError.NO_FREE_PORT.with( e), "ss -ltn shows what listens", e);
+            throw new UserException(LabError.NO_FREE_PORT.with(e), "ss -ltn shows what listens", e);
         }
     }
 

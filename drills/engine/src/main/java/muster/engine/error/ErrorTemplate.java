@@ -1,12 +1,12 @@
 package muster.engine.error;
 
-import java.util.Objects;
-import java.util.Collection;
 import java.io.Serializable;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,9 @@ public interface ErrorTemplate extends Serializable {
         for (int i = 0; i < values.length; i++) {
             arguments.put(
                     names.get(i),
-                    values[i] instanceof Throwable error ? reason(error, arguments.values()) : String.valueOf(values[i]));
+                    values[i] instanceof Throwable error
+                            ? reason(error, arguments.values())
+                            : String.valueOf(values[i]));
         }
         return new ErrorMessage(this, arguments);
     }
@@ -58,7 +60,8 @@ public interface ErrorTemplate extends Serializable {
     /** Names the file of a failed file operation, unless the message has named it already. */
     private static String reason(Throwable error, Collection<String> named) {
         return FileErrors.of(error)
-                .map(failure -> (named.contains(failure.getFile()) ? "" : failure.getFile() + ": ") + FileErrors.reason(failure))
+                .map(failure -> (named.contains(failure.getFile()) ? "" : failure.getFile() + ": ")
+                        + FileErrors.reason(failure))
                 .orElseGet(() -> Objects.requireNonNullElseGet(error.getMessage(), error::toString));
     }
 

@@ -125,9 +125,7 @@ public final class StepLog<L> implements AutoCloseable {
             write(line);
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e),
-                    "free disk space there",
-                    e);
+                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e), "free disk space there", e);
         }
     }
 

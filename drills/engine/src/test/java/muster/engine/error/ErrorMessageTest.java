@@ -1,12 +1,12 @@
 package muster.engine.error;
 
-import java.nio.file.AccessDeniedException;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import org.junit.jupiter.api.Test;
 
 class ErrorMessageTest {
@@ -35,9 +35,13 @@ class ErrorMessageTest {
 
         assertThat(EngineError.LEDGER_UNREADABLE.with("/state/ledger", denied).arguments())
                 .containsEntry("reason", "Permission denied");
-        assertThat(EngineError.LEDGER_UNREADABLE.with("/state", new UncheckedIOException(denied)).arguments())
+        assertThat(EngineError.LEDGER_UNREADABLE
+                        .with("/state", new UncheckedIOException(denied))
+                        .arguments())
                 .containsEntry("reason", "/state/ledger: Permission denied");
-        assertThat(EngineError.LEDGER_UNREADABLE.with("/state", new IOException("No space left")).arguments())
+        assertThat(EngineError.LEDGER_UNREADABLE
+                        .with("/state", new IOException("No space left"))
+                        .arguments())
                 .containsEntry("reason", "No space left");
     }
 

@@ -97,7 +97,7 @@ public final class PodTunnels implements AutoCloseable {
                 forward.close();
             }
         } catch (IOException e) {
-            throw new ClusterException(KubernetesError.PORT_NOT_CLOSED.with( e), e);
+            throw new ClusterException(KubernetesError.PORT_NOT_CLOSED.with(e), e);
         } finally {
             client.close();
         }

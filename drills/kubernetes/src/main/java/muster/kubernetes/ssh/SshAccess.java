@@ -295,7 +295,7 @@ public final class SshAccess implements NodeAccess {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException e) {
-            throw new UserException(KubernetesError.NO_FREE_PORT.with( e), "muster doctor", e);
+            throw new UserException(KubernetesError.NO_FREE_PORT.with(e), "muster doctor", e);
         }
     }
 }

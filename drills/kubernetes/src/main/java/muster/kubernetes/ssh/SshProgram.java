@@ -78,8 +78,7 @@ final class SshProgram {
             SshProgram program = new SshProgram(builder.start());
             return program.end(input, deadline);
         } catch (IOException e) {
-            throw new UserException(
-                    KubernetesError.SSH_NOT_STARTED.with( e), "install an OpenSSH client", e);
+            throw new UserException(KubernetesError.SSH_NOT_STARTED.with(e), "install an OpenSSH client", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package muster.postgres.reconcile;
 
-import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -8,11 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import muster.engine.error.UserException;
+import muster.engine.history.Folders;
 import muster.postgres.error.PostgresError;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +95,7 @@ final class SalvageFolder {
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
-        return new UserException(
-                PostgresError.SALVAGE_NOT_WRITTEN.with(folder, cause), "free disk space there", cause);
+        return new UserException(PostgresError.SALVAGE_NOT_WRITTEN.with(folder, cause), "free disk space there", cause);
     }
 
     /** Forces the entries of a folder to disk. */

@@ -1,6 +1,5 @@
 package muster.postgres.reconcile;
 
-import muster.engine.history.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import muster.engine.history.Codec;
+import muster.engine.history.Folders;
 import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 

@@ -36,18 +36,6 @@ public final class HostRegistration {
 
     private final SiteContext context;
 
-    /**
-     * A site that was added.
-     *
-     * @param notices what the operator should know about its hosts, one sentence each
-     */
-    public record AddedSite(SiteEntry entry, List<String> notices) {
-
-        public AddedSite {
-            notices = List.copyOf(notices);
-        }
-    }
-
     public HostRegistration(SiteContext context) {
         this.context = context;
     }

@@ -91,6 +91,7 @@ public enum SiteError implements ErrorTemplate {
     SITE_NAME_RESERVED("the name \"lab\" is reserved for the lab"),
     SITE_NAME_TAKEN("the site name {site} is in use by another cluster"),
     SITE_NOT_ADDED("cannot add {site}: {host}: {reason}"),
+    API_SILENT_AT_REGISTRATION("site-not-added", "cannot add {site}: {reason}"),
     NO_POSTGRES_ANSWERS("site-unreachable", "cannot add {site}: no PostgreSQL server answers: {reason}"),
     NO_MEMBER_ANSWERS("site-unreachable", "cannot add {site}: no etcd member answers: {reason}"),
     ETCD_PORTS_CLOSED("site-unreachable", "cannot add {site}: no etcd member answers: {reason}{closedPorts}"),
@@ -100,6 +101,7 @@ public enum SiteError implements ErrorTemplate {
     UNKNOWN_COPY("there is no copy {copy}{ofServer}{unsearched}"),
     UNKNOWN_FAULT("--faults: {site} has no fault \"{fault}\". Faults: {faults}"),
     UNKNOWN_SERVER("{site} has no server {server}. Servers: {servers}"),
+    UNKNOWN_LOST_SERVER("unknown-server", "--lost: {node} is not one of the servers"),
     UNKNOWN_SITE("no site is named {site}{sites}"),
     WRONG_PROCESS("{node}: {reason}. A drill would hit the wrong process"),
     UNIT_NOT_ACTIVE("wrong-process", "{node}: {unit}.service is {state}. A drill would hit the wrong process");

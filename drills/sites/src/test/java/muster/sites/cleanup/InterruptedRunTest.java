@@ -114,6 +114,24 @@ final class InterruptedRunTest {
     }
 
     @Test
+    void resumption_allowsDrillsAgain() throws InterruptedException {
+        new HaltFlag(context().state()).set("customers");
+
+        assertThat(new DrillResumption(context(), output::add).perform()).isTrue();
+        assertThat(new HaltFlag(context().state()).why()).isEmpty();
+    }
+
+    @Test
+    void resumptionThatMissesASite_failsAndEndsWithItsCommand() throws InterruptedException {
+        register("prod");
+        leaveFaultOn("prod");
+
+        assertThat(new DrillResumption(context(), output::add).perform()).isFalse();
+        assertThat(output.getFirst()).contains("site prod");
+        assertThat(output.getLast()).endsWith("muster resume");
+    }
+
+    @Test
     void lockOfASiteThatCannotBeOpened_doesNotEndTheCleanup() throws Exception {
         register("prod");
         Files.writeString(context().state().heldLock(), """

@@ -19,9 +19,11 @@ import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.RecoverableServer;
+import muster.kubernetes.recover.RecoveryEntry;
 import muster.kubernetes.status.KnownNode;
 import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
+import muster.sites.error.SiteError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +82,25 @@ class RecoverableSiteTest {
         assertThat(site().servers(access).servers())
                 .extracting(RecoverableServer::node)
                 .containsExactly("n1", "n2", "n3");
+    }
+
+    @Test
+    void plan_rebuildsFromTheServerWithDataAndLeavesOutLostServers() throws Exception {
+        RecoveryEntry.Started plan = new QuorumRecoveryPlanner(
+                        site(), access, new QuorumRecoveryPlanner.Choices(null, List.of("n3"), null))
+                .plan();
+
+        assertThat(plan.survivor()).isEqualTo("n1");
+        assertThat(plan.servers()).extracting(RecoverableServer::node).containsExactly("n1", "n2");
+    }
+
+    @Test
+    void lostServerOfAnotherCluster_isRefused() throws Exception {
+        RecoverableSite site = site();
+
+        assertThatThrownBy(() -> new QuorumRecoveryPlanner(
+                        site, access, new QuorumRecoveryPlanner.Choices(null, List.of("n9"), null)))
+                .satisfies(error(SiteError.UNKNOWN_LOST_SERVER).with("node", "n9"));
     }
 
     @Test

@@ -245,8 +245,7 @@ public final class AlertReplay {
                     TelemetryError.RULES_REJECTED.with(text.strip().lines().reduce("", (one, last) -> last)),
                     "promtool check rules FILE");
         } catch (IOException e) {
-            throw new UserException(
-                    TelemetryError.PROGRAM_MISSING.with( e), "apt-get install prometheus", e);
+            throw new UserException(TelemetryError.PROGRAM_MISSING.with(e), "apt-get install prometheus", e);
         }
     }
 }

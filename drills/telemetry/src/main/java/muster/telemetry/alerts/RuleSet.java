@@ -54,8 +54,7 @@ public final class RuleSet {
                                 e.getLocation().getColumnNr()),
                         Suggestion.of("promtool check rules %s", path));
             } catch (IOException e) {
-                throw UserException.usage(
-                        TelemetryError.RULES_UNREADABLE.with(path, e), "use a Prometheus rule file");
+                throw UserException.usage(TelemetryError.RULES_UNREADABLE.with(path, e), "use a Prometheus rule file");
             }
         }
         return new RuleSet(groups);
