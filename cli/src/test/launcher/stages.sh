@@ -1,5 +1,5 @@
 # Sourced by verify after the build: tests the launcher and the commands on copies of the project, in a path with a space, as an ordinary user and, where
-# the result can differ, as root as well. One after the other, because the results of drills depend on exact times.
+# the result can differ, as root as well. The results of drills depend on exact times, so only checks that do not may run beside them, at a lower priority.
 
 ordinary=65534
 tests="$home/cli/src/test/launcher"
@@ -16,7 +16,7 @@ as_ordinary() {
         set -- setpriv --reuid="$ordinary" --regid="$ordinary" --clear-groups \
             env HOME="$user_home" MAVEN_OPTS="-Duser.home=$user_home" "$@"
     fi
-    "$@"
+    ${execute:-} "$@"
 }
 
 # add_up COMMAND...: runs a script of tests, prints its output, and adds its numbers to the totals.
@@ -38,11 +38,14 @@ if [ "$(id -u)" = 0 ]; then
 else
     sample="etcd-quorum-loss $sample"
 fi
+# With exec, the signal of an early end reaches the script, which then takes its lab down.
 # shellcheck disable=SC2086 # the names are to be split
-add_up as_ordinary env MUSTER_KEEP_METRICS="$metrics" sh "$copy/cli/src/test/launcher/drills.sh" "$copy" $sample
+(execute='exec' && as_ordinary env --default-signal=INT,QUIT MUSTER_KEEP_METRICS="$metrics" sh "$copy/cli/src/test/launcher/drills.sh" "$copy" $sample) \
+    >"$scratch/drills" 2>&1 &
+drills=$!
+others=$background
+background="$others $drills"
 
-# One after the other: with two processors, servers miss their deadlines if drills, tests and a cluster run at the same time.
-stage Launcher
 # Tests a first start from a copy without a build, with the Maven repository that the build above has filled.
 copy_tree "$clean" --exclude=target
 if [ "$(id -u)" = 0 ]; then
@@ -51,7 +54,7 @@ if [ "$(id -u)" = 0 ]; then
     chown -R "$ordinary:$ordinary" "$user_home"
 fi
 first_start() {
-    as_ordinary "$clean/muster" --version >"$scratch/out" 2>"$scratch/err" &&
+    as_ordinary nice "$clean/muster" --version >"$scratch/out" 2>"$scratch/err" &&
         grep -q '^muster: building' "$scratch/err" && [ -s "$scratch/out" ] && return 0
     cat "$scratch/err" >&2
     return 1
@@ -78,22 +81,28 @@ count "a cache of another JDK is ignored without a message" second_start
 : >"$clean/cli/target/muster.aot"
 echo "$java_home$jdk_build" >"$clean/cli/target/muster.aot.jdk"
 count "a broken cache is ignored without a message" second_start
-add_up as_ordinary sh "$copy/cli/src/test/launcher/promises.sh" "$copy"
 
 # These tests change their copy.
-add_up as_ordinary sh "$clean/cli/src/test/launcher/tests.sh" "$clean" "$untested"
+add_up as_ordinary nice sh "$clean/cli/src/test/launcher/tests.sh" "$clean" "$untested"
 
-add_up as_ordinary sh "$copy/cli/src/test/launcher/commands.sh" "$copy"
-add_up as_ordinary sh "$copy/cli/src/test/launcher/secrets.sh" "$copy"
+add_up as_ordinary nice sh "$copy/cli/src/test/launcher/secrets.sh" "$copy"
 if [ "$(id -u)" = 0 ]; then
-    add_up sh "$tests/other-users.sh" "$of_root" 0
-    add_up sh "$tests/other-users.sh" "$copy" "$ordinary"
-    add_up sh "$tests/tests.sh" "$of_root" "$untested"
-    add_up sh "$tests/install.sh" "$home" "$scratch" "$untested"
+    add_up nice sh "$tests/other-users.sh" "$of_root" 0
+    add_up nice sh "$tests/other-users.sh" "$copy" "$ordinary"
+    add_up nice sh "$tests/tests.sh" "$of_root" "$untested"
+    add_up nice sh "$tests/install.sh" "$home" "$scratch" "$untested"
 else
     echo "what other users reach of a lab: only root can act as another user" >>"$untested"
     echo "installing packages, and that no server of the host's starts: only root may install" >>"$untested"
 fi
+
+wait "$drills"
+background=$others
+add_log "$scratch/drills"
+
+stage "Commands and recovery"
+add_up as_ordinary sh "$copy/cli/src/test/launcher/commands.sh" "$copy"
+add_up as_ordinary sh "$copy/cli/src/test/launcher/promises.sh" "$copy"
 
 stage Cluster
 add_up sh "$tests/cluster-tests.sh" "$home" "$untested" "$scratch"
