@@ -68,7 +68,7 @@ class AdrCommandTest {
             assertThat(refused.exit()).isEqualTo(Exit.USAGE);
             assertThat(refused.out()).isEmpty();
         }
-        assertThat(muster("adr", STOCK).err()).contains("next: muster run etcd-leader-kill --timers k3s");
+        assertThat(muster("adr", STOCK).err()).contains("next: muster adr ", STOCK, SLOW);
         assertThat(state.resolve("adr")).doesNotExist();
     }
 

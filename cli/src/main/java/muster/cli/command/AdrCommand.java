@@ -72,7 +72,9 @@ public final class AdrCommand extends MusterCommand {
             }
             runs.add(decisions.of(ReportFile.named(state(), run)));
         }
-        Path file = folder(context(), out).write(DecisionBasis.of(runs), choice, supersedes);
+        DecisionBasis basis = DecisionBasis.of(
+                runs, () -> ReportFile.all(state()).stream().map(decisions::of).toList());
+        Path file = folder(context(), out).write(basis, choice, supersedes);
         stdout().println(context().shorten(file));
         return Exit.OK;
     }

@@ -2,7 +2,9 @@ package muster.pages.decision;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
@@ -49,6 +51,15 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
      * @throws UserException a usage error if a run is undecided, if the runs do not measure one decision, or if they measure only one option
      */
     public static DecisionBasis of(List<DecidingRun> runs) {
+        return of(runs, List::of);
+    }
+
+    /**
+     * Finds the decision that runs have in common.
+     *
+     * @param past all runs, newest first; if one of them measured a missing option, the error suggests it
+     */
+    public static DecisionBasis of(List<DecidingRun> runs, Supplier<List<DecidingRun>> past) {
         runs.forEach(DecisionBasis::requireDecided);
         DrillDecision decision = runs.stream()
                 .map(DecidingRun::decision)
@@ -58,12 +69,23 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
                 .findFirst()
                 .orElseThrow(() -> different(runs));
         DecisionBasis basis = of(decision, site(runs), runs);
-        List<DecisionOption> options =
-                basis.measured.stream().map(MeasuredOption::option).distinct().toList();
-        if (options.size() < 2) {
-            throw oneOption(decision, options.getFirst(), runs.getFirst().facts());
+        if (basis.options().size() > 1) {
+            return basis;
         }
-        return basis;
+        UserException oneOption =
+                oneOption(decision, basis.options().getFirst(), runs.getFirst().facts());
+        throw past.get().stream()
+                .filter(run -> run.judged().findings().exit() <= LAST_DECIDED_EXIT)
+                .filter(run ->
+                        run.facts().site().equals(LAB) || run.facts().site().equals(basis.site))
+                .map(run -> of(
+                        decision,
+                        basis.site,
+                        Stream.concat(runs.stream(), Stream.of(run)).toList()))
+                .filter(larger -> larger.options().size() > 1)
+                .findFirst()
+                .map(larger -> oneOption.withRemedy(larger.command()))
+                .orElse(oneOption);
     }
 
     private static DecisionBasis of(DrillDecision decision, String site, List<DecidingRun> runs) {

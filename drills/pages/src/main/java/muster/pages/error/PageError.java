@@ -6,7 +6,8 @@ import muster.engine.error.ErrorTemplate;
 public enum PageError implements ErrorTemplate {
     ALREADY_DECIDED("{file} has already decided this: {title}"),
     FOREIGN_FILE("{file} no longer has a generated section; it was not changed"),
-    ONE_OPTION_MEASURED("only one option is measured: {measured}. Measure {other} too, and name both runs"),
+    ONE_OPTION_MEASURED(
+            "only one option is measured: {measured}. A decision also needs a run of another one, such as {other}"),
     PAGE_CONTAINS_SECRET("nothing was written: the page would still contain {secrets}"),
     RUN_UNDECIDED("{run} is undecided, so no decision can be based on it"),
     RUN_WITHOUT_DECISION("{drill} names no decision with options"),

@@ -1,5 +1,6 @@
 package muster.pages.decision;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import muster.engine.drill.DrillDecision;
 import muster.engine.error.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
+import muster.pages.error.PageError;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,15 +87,33 @@ class AdrFolderTest {
     }
 
     @Test
+    void runsOfOneOption_suggestARecordedRunOfAnotherBeforeANewOne() throws IOException {
+        DecidingRun named = TimerRuns.deciding(TimerRuns.on("2026-12-01"));
+        DecidingRun same = TimerRuns.deciding(TimerRuns.on("2026-12-03"));
+        DecidingRun other = TimerRuns.deciding(TimerRuns.slow("2026-12-02"));
+
+        assertThatThrownBy(() -> DecisionBasis.of(List.of(named), () -> List.of(same, named)))
+                .satisfies(error(PageError.ONE_OPTION_MEASURED).with("measured", "a timeout of 1 s"))
+                .isInstanceOfSatisfying(
+                        UserException.class,
+                        e -> assertThat(e.remedy()).isEqualTo("muster run etcd-leader-kill --timers k3s"));
+        assertThatThrownBy(() -> DecisionBasis.of(List.of(named), () -> List.of(same, other, named)))
+                .isInstanceOfSatisfying(
+                        UserException.class,
+                        e -> assertThat(e.remedy())
+                                .isEqualTo("muster adr %s %s"
+                                        .formatted(
+                                                named.judged().run(),
+                                                other.judged().run())));
+    }
+
+    @Test
     void runsThatSupportNoDecision_areRefused() throws IOException {
         JudgedRun run = TimerRuns.on("2026-12-01");
         JudgedRun undecided = TimerRuns.on("2026-12-02", "\"exit\" : 0", "\"exit\" : 2");
         JudgedRun other = TimerRuns.on("2026-12-02", "\"drill\" : \"etcd-leader-kill\"", "\"drill\" : \"other\"");
 
         refused(() -> TimerRuns.basis(run, undecided), "2026-12-02T05-09-36Z is undecided");
-        refused(
-                () -> TimerRuns.basis(run, TimerRuns.on("2026-12-03")),
-                "only one option is measured: a timeout of 1 s");
         refused(
                 () -> DecisionBasis.of(List.of(
                         TimerRuns.deciding(run),
