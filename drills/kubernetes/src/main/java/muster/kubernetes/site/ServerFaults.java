@@ -21,8 +21,7 @@ final class ServerFaults {
     private final NodeScripts nodeScripts;
     private final List<SiteServer> servers;
     private final PacketFilters filters;
-    private final QuotaFullFault quota;
-    private final DiskFullFault disk;
+    private final NoSpaceFaults noSpace;
     private final DataLossFault member;
     private final QuorumLossFault recovery;
 
@@ -40,8 +39,7 @@ final class ServerFaults {
                 new PacketFilters.FilterPlace(
                         site, nodeScripts.command("filter.sh"), unit.peers(), unit.clients(), this::address),
                 () -> access.shell(servers.getFirst().node()));
-        this.quota = new QuotaFullFault(nodeScripts, servers, access);
-        this.disk = new DiskFullFault(nodeScripts, access);
+        this.noSpace = new NoSpaceFaults(nodeScripts, servers, access);
         this.member = new DataLossFault(nodeScripts, servers, access);
         this.recovery = new QuorumLossFault(site, nodeScripts, servers, access, recoveries);
     }
@@ -76,8 +74,8 @@ final class ServerFaults {
                 yield answering(member, filters.impair(impair, others(member)));
             }
             case ResolvedFault.Cut cut -> answering(member, filters.cut(cut));
-            case ResolvedFault.FillQuota _ -> quota.fill(server(member));
-            case ResolvedFault.FillDisk _ -> disk.fill(server(member));
+            case ResolvedFault.FillQuota _ -> noSpace.fillQuota(server(member));
+            case ResolvedFault.FillDisk _ -> noSpace.fillDisk(server(member));
             case ResolvedFault.LoseData _ -> this.member.lose(server(member));
             case ResolvedFault.LoseDisk _ -> recovery.lose(member);
             case ResolvedFault.PowerCut _ -> scripts(member, "unplug", "unplugged", "return", "returned");
