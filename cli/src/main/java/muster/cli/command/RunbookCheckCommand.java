@@ -103,7 +103,7 @@ public final class RunbookCheckCommand extends MusterCommand {
         try {
             return Files.readString(page);
         } catch (IOException e) {
-            throw new UserException(CliError.PAGE_UNREADABLE.with(page), Suggestion.of("muster runbook check"), e);
+            throw new UserException(CliError.PAGE_UNREADABLE.with(page), Suggestion.of("ls -l %s", page), e);
         }
     }
 

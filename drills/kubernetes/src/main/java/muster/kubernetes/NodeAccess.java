@@ -1,9 +1,14 @@
 package muster.kubernetes;
 
 import muster.engine.cluster.Shell;
+import muster.engine.command.Suggestion;
 
 /** Root access to the nodes of a cluster. Thread-safe. */
 public interface NodeAccess extends AutoCloseable {
+
+    /** The remedy for what the node agent cannot do. A site's access can only be changed by adding it again. */
+    Suggestion USE_SSH = Suggestion.of(
+            "access the nodes by ssh: muster site remove NAME && muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
 
     /**
      * Returns a shell on a node. It connects when the first script runs. That script fails with an

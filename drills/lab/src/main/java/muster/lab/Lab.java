@@ -327,8 +327,9 @@ public final class Lab {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
-                        LabError.UNKNOWN_MEMBER.with(name),
-                        Suggestion.of("it has %s", Suggestion.list(facts.spec().names()))));
+                        LabError.UNKNOWN_MEMBER.with(
+                                name, String.join(", ", facts.spec().names())),
+                        "muster lab status"));
     }
 
     private LabStatus.MemberState state(LabFacts.LabMember member) {

@@ -68,8 +68,8 @@ public enum LabError implements ErrorTemplate {
     SERVER_NOT_RUNNING("{member} does not run"),
     SERVER_NOT_STARTED("{member} does not start: {reason}"),
     SERVER_UNREACHABLE("{server} is unreachable: {reason}; its console shows: {console}"),
-    UNKNOWN_MEMBER("the lab has no member {member}"),
-    UNKNOWN_SERVER("the lab has no server {server}"),
+    UNKNOWN_MEMBER("the lab has no member {member}. Members: {members}"),
+    UNKNOWN_SERVER("the lab has no server {server}. Servers: {servers}"),
     VERSION_UNKNOWN("{program} --version does not name a version: {reason}");
 
     private final String code;

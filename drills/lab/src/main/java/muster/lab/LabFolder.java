@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
@@ -61,7 +62,8 @@ public record LabFolder(Path path) {
                 return path.toRealPath();
             }
         } catch (IOException e) {
-            throw new UserException(LabError.FOLDER_UNREADABLE.with(path, e), "make it readable", e);
+            throw new UserException(
+                    LabError.FOLDER_UNREADABLE.with(path, e), Suggestion.of("make it readable: ls -ld %s", path), e);
         }
         return withoutLinks(parent).resolve(path.getFileName());
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.history.ChecksummedLog;
@@ -138,7 +139,8 @@ public final class Ledger implements AutoCloseable {
                     .map(json -> Codec.read(Line.class, json))
                     .toList();
         } catch (IOException e) {
-            throw new UserException(EngineError.LEDGER_UNREADABLE.with(path, e), "make it readable", e);
+            throw new UserException(
+                    EngineError.LEDGER_UNREADABLE.with(path, e), Suggestion.of("make it readable: ls -l %s", path), e);
         }
     }
 

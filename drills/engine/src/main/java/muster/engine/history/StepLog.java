@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 
@@ -125,7 +126,9 @@ public final class StepLog<L> implements AutoCloseable {
             write(line);
         } catch (IOException e) {
             throw new UserException(
-                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e), "free disk space there", e);
+                    EngineError.FILE_NOT_WRITTEN.with(folder.resolve(FILE), e),
+                    Suggestion.of("free disk space there: df -h %s", folder),
+                    e);
         }
     }
 

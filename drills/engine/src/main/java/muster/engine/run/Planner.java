@@ -152,7 +152,9 @@ public final class Planner {
         if (longest.compareTo(most) > 0) {
             throw new UserException(
                     EngineError.RECOVERY_TOO_LATE.with(site.name(), longest.toSeconds(), most.toSeconds()),
-                    "shorten the drill's \"for\", or access the nodes by ssh: muster site add NAME --ssh CONFIG");
+                    Suggestion.of(
+                            "shorten the drill's \"for\", or access the nodes by ssh: muster site remove %s && muster site add %s --kubeconfig FILE --context NAME --ssh CONFIG",
+                            site.name(), site.name()));
         }
         return new ImpactEstimate(
                 "%s; the nodes are reached through the API, which fails too: they recover by themselves after %d s at the latest, and recovery cannot be verified until the API is back"

@@ -80,9 +80,7 @@ public final class AgentAccess implements NodeAccess {
      */
     @Override
     public int forward(String node, String host, int port) {
-        throw new UserException(
-                KubernetesError.AGENT_WITHOUT_POD_TUNNEL.with(node),
-                "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+        throw new UserException(KubernetesError.AGENT_WITHOUT_POD_TUNNEL.with(node), NodeAccess.USE_SSH);
     }
 
     /** The API server connects to the node itself, so that its name cannot lead to another machine. */

@@ -79,8 +79,7 @@ final class NodeLossFault {
     private SiteServer require(Member pod, List<Member> others, String fault) {
         if (access.throughApi()) {
             throw new UserException(
-                    KubernetesError.FAULT_BLOCKS_AGENT.with(pod.name(), fault, pod.node()),
-                    "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+                    KubernetesError.FAULT_BLOCKS_AGENT.with(pod.name(), fault, pod.node()), NodeAccess.USE_SSH);
         }
         SiteServer server = servers.stream()
                 .filter(each -> each.node().equals(pod.node()))

@@ -193,8 +193,7 @@ public final class ServerSite extends NodeSite {
         };
         if (endsKubelet && nodeAccess().throughApi()) {
             throw new UserException(
-                    KubernetesError.FAULT_STOPS_KUBELET.with(fault.member().name(), fault.id()),
-                    "access the nodes by ssh: muster site add NAME --kubeconfig FILE --context NAME --ssh CONFIG");
+                    KubernetesError.FAULT_STOPS_KUBELET.with(fault.member().name(), fault.id()), NodeAccess.USE_SSH);
         }
     }
 

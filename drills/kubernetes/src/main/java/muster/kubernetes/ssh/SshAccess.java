@@ -79,7 +79,10 @@ public final class SshAccess implements NodeAccess {
             Files.createDirectories(wanted);
             return Files.setPosixFilePermissions(wanted, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new UserException(KubernetesError.DIRECTORY_NOT_CREATED.with(wanted, e), "make it writable", e);
+            throw new UserException(
+                    KubernetesError.DIRECTORY_NOT_CREATED.with(wanted, e),
+                    "set MUSTER_STATE_HOME to a folder that you can write",
+                    e);
         }
     }
 

@@ -195,14 +195,10 @@ public final class K3sLab {
      * @throws UserException if there is no such server
      */
     public List<String> enterCommand(String server) {
-        if (facts.servers().stream().noneMatch(each -> each.name().equals(server))) {
+        List<String> names = facts.servers().stream().map(K3sServer::name).toList();
+        if (!names.contains(server)) {
             throw UserException.usage(
-                    LabError.UNKNOWN_SERVER.with(server),
-                    Suggestion.of(
-                            "it has %s",
-                            Suggestion.list(facts.servers().stream()
-                                    .map(K3sServer::name)
-                                    .toList())));
+                    LabError.UNKNOWN_SERVER.with(server, String.join(", ", names)), "muster lab status");
         }
         return new LabNodeAccess(ssh()).enterCommand(server);
     }

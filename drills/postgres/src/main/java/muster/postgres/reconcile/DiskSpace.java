@@ -32,7 +32,7 @@ public record DiskSpace(String server, String folder, long free) {
         if (free < LEAST) {
             throw new UserException(
                     PostgresError.DISK_FULL.with(server, folder, ByteSize.describe(free), ByteSize.describe(LEAST)),
-                    Suggestion.of("make room on %s", server));
+                    Suggestion.of("free disk space on %s; to see its use there: df -h %s", server, folder));
         }
     }
 }

@@ -193,7 +193,9 @@ public final class SplitBrain {
         }
         for (ServerPair.ConnectedServer connectedServer : connectedServers) {
             if (!connectedServer.state().superuser()) {
-                throw new UserException(PostgresError.NO_SUPERUSER.with(connectedServer.name()), "name a superuser");
+                throw new UserException(
+                        PostgresError.NO_SUPERUSER.with(connectedServer.name()),
+                        "log in as a superuser: export PGUSER=postgres");
             }
         }
     }
