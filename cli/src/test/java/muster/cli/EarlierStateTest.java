@@ -36,7 +36,7 @@ class EarlierStateTest {
         Typed typed = Typed.muster(state, Map.of(), "report", run);
         assertThat(typed.exit()).as(typed.err()).isEqualTo(then.exit());
         assertThat(verdicts(findings(run))).isEqualTo(verdicts(then));
-        assertThat(findings(run).accounts()).isEqualTo(then.accounts());
+        assertThat(findings(run).writeCounts()).isEqualTo(then.writeCounts());
     }
 
     @Test

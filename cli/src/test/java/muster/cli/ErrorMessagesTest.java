@@ -60,7 +60,7 @@ class ErrorMessagesTest {
     void codesAndWording_areReviewed(Class<? extends ErrorTemplate> errors) throws IOException {
         Path reviewed = Path.of("src/test/resources/muster/cli/errors", module(errors) + ".txt");
         String now = Arrays.stream(errors.getEnumConstants())
-                .map(error -> "%s: %s\n".formatted(error.code(), error.text()))
+                .map(error -> "%s: %s\n".formatted(error.code(), error.text().replace("\n", "\\n")))
                 .sorted()
                 .collect(Collectors.joining());
         if ("write".equals(System.getProperty("muster.messages"))) {
@@ -86,7 +86,7 @@ class ErrorMessagesTest {
         Map<String, Set<Integer>> counts = new HashMap<>();
         TreeScanner<@Nullable Void, @Nullable Void> calls = new TreeScanner<>() {
             @Override
-            public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void nothing) {
+            public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
                 if (call.getMethodSelect() instanceof MemberSelectTree method
                         && method.getIdentifier().contentEquals("with")
                         && method.getExpression() instanceof MemberSelectTree constant
@@ -94,7 +94,7 @@ class ErrorMessagesTest {
                     counts.computeIfAbsent(constant.getIdentifier().toString(), _ -> new HashSet<>())
                             .add(call.getArguments().size());
                 }
-                return super.visitMethodInvocation(call, nothing);
+                return super.visitMethodInvocation(call, null);
             }
         };
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

@@ -218,7 +218,7 @@ public final class ReconcileCommand extends MusterCommand {
         for (SplitBrainReport each : List.of(findings, findings.mirrored())) {
             String server = each.sides().getFirst().server();
             LosingNode.CopySpace space =
-                    servers.node(server, each.sides().getLast().server()).room();
+                    servers.node(server, each.sides().getLast().server()).copySpace();
             if (!space.fits()) {
                 stdout().print(new SplitBrainScreen(terminal().outStyle()).noRoom(server, space));
             }

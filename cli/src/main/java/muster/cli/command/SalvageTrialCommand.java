@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Test the salvaged rows on a copy of the winner's data.",
         footer = {
             "",
-            "For a salvage that was not tried, because there was no room for the copy.",
+            "For a salvage that was not tried, because there was no disk space for the copy.",
             "The copy is deleted afterwards, and neither server is changed.",
             "",
             "Exit: 0 every row was applied, 2 some were not.",

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.screen.LiveLine;
 import muster.engine.error.UserException;
@@ -38,7 +37,6 @@ public final class ExerciseClock {
      * @return the time taken
      */
     public Duration run(Exercise exercise, Supplier<String> progress) {
-        Terminal terminal = context.terminal();
         Instant start = Instant.now();
         try (LiveLine line = context.liveLine()) {
             line.set(() -> "  %s. %sEnter ends.".formatted(left(exercise.length(), start), progress.get()));

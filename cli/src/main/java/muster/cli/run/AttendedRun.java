@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import muster.cli.context.CliContext;
 import muster.cli.context.DrillSignals;
-import muster.cli.context.Terminal;
 import muster.cli.screen.LiveLine;
 import muster.engine.cluster.Site;
 import muster.engine.drill.Drill;
@@ -130,7 +129,6 @@ public final class AttendedRun {
 
     private RunFolder observe(OpenCluster cluster, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
-        Terminal terminal = context.terminal();
         Plan plan = new Planner(cluster.site())
                 .plan(
                         drill,

@@ -27,7 +27,7 @@ public final class FindingsScreen {
         if (!findings.secondary().isEmpty()) {
             screen.append(new SecondaryWorkloadScreen(style).show(findings)).append('\n');
         }
-        Findings.WriteCounts writeCounts = findings.accounts();
+        Findings.WriteCounts writeCounts = findings.writeCounts();
         add(screen, "writes", accountsLine(writeCounts));
         add(
                 screen,

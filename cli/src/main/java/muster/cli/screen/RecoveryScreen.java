@@ -19,13 +19,13 @@ public final class RecoveryScreen {
     /** Returns the state of each server, the surviving server, and every command with its node. */
     public String plan(RecoveryEntry.Started startEntry, List<PlannedStep> steps) {
         StringBuilder text = new StringBuilder("Servers and their reported state, the newest log first:\n");
-        List<MemberReport> ranked = new SurvivorSelection(startEntry.site(), startEntry.accounts()).ranked();
-        ranked.forEach(account -> line(text, account.node(), account.describe()));
-        startEntry.accounts().stream()
-                .filter(account -> !ranked.contains(account))
-                .forEach(account -> line(text, account.node(), account.describe()));
-        MemberReport survivor = startEntry.accounts().stream()
-                .filter(account -> account.node().equals(startEntry.survivor()))
+        List<MemberReport> ranked = new SurvivorSelection(startEntry.site(), startEntry.reports()).ranked();
+        ranked.forEach(report -> line(text, report.node(), report.describe()));
+        startEntry.reports().stream()
+                .filter(report -> !ranked.contains(report))
+                .forEach(report -> line(text, report.node(), report.describe()));
+        MemberReport survivor = startEntry.reports().stream()
+                .filter(report -> report.node().equals(startEntry.survivor()))
                 .findFirst()
                 .orElseThrow();
         text.append('\n');
@@ -42,8 +42,8 @@ public final class RecoveryScreen {
                         .formatted(
                                 (survivor.databaseBytes() + survivor.snapshotBytes()) / 1e6,
                                 startEntry.survivor(),
-                                survivor.roomBytes() / 1e6));
-        String given = startEntry.accounts().stream()
+                                survivor.freeBytes() / 1e6));
+        String given = startEntry.reports().stream()
                 .map(MemberReport::node)
                 .filter(node -> startEntry.servers().stream()
                         .noneMatch(server -> server.node().equals(node)))
@@ -89,8 +89,8 @@ public final class RecoveryScreen {
     }
 
     private static String lost(RecoveryEntry.Started startEntry, DiscardedData loss) {
-        String silent = startEntry.accounts().stream()
-                .filter(account -> account.place() == null)
+        String silent = startEntry.reports().stream()
+                .filter(report -> report.raftPosition() == null)
                 .map(MemberReport::node)
                 .collect(Collectors.joining(", "));
         String unknown = silent.isEmpty() ? "" : "; writes that only %s had are unknown".formatted(silent);

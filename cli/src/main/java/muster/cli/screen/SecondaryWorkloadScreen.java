@@ -37,7 +37,7 @@ final class SecondaryWorkloadScreen {
     private static String describe(Findings.SecondaryFindings secondary, long zeroNanos) {
         Findings.Gap gap = secondary.writes();
         Interval window = gap.window();
-        Findings.WriteCounts writeCounts = secondary.accounts();
+        Findings.WriteCounts writeCounts = secondary.writeCounts();
         Findings.Comparison prediction = secondary.prediction();
         return "%s; %s; %s; lost: %s"
                 .formatted(

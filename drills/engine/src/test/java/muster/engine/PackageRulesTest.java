@@ -29,10 +29,10 @@ class PackageRulesTest {
             "cluster", List.of("history", "command", "error"),
             "fault", List.of("cluster", "history", "command", "error"),
             "check", List.of("history"),
-            "drill", List.of("fault", "check", "error"),
+            "drill", List.of("fault", "check"),
             "run", List.of("drill", "fault", "cluster", "history", "command", "error"),
-            "report", List.of("drill", "check", "history", "error"),
-            "exam", List.of("report", "check", "history", "error"));
+            "report", List.of("drill", "check", "history"),
+            "exam", List.of("report", "check", "history", "command"));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -120,7 +120,7 @@ final class ApiServerTest {
         api.says("/version", 401, "{}");
         assertThatThrownBy(server::inspect)
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "api-server-rejects-credentials");
+                .satisfies(error(KubernetesError.API_SERVER_REJECTS_CREDENTIALS));
     }
 
     @Test
@@ -128,11 +128,11 @@ final class ApiServerTest {
         api.says("/version", 200, "<html>");
         assertThatThrownBy(server::inspect)
                 .isInstanceOf(ClusterException.class)
-                .hasFieldOrPropertyWithValue("code", "not-kubernetes");
+                .satisfies(error(KubernetesError.NOT_KUBERNETES));
         api.says("/version", 200, "{}");
         assertThatThrownBy(server::inspect)
                 .isInstanceOf(ClusterException.class)
-                .hasFieldOrPropertyWithValue("code", "not-kubernetes");
+                .satisfies(error(KubernetesError.NO_KUBERNETES_VERSION));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -17,7 +18,6 @@ class LabFolderTest {
         Files.createFile(folder.serverScript());
 
         folder.requireCurrentScripts(false);
-        assertThatThrownBy(() -> folder.requireCurrentScripts(true))
-                .hasFieldOrPropertyWithValue("code", "lab-of-earlier-version");
+        assertThatThrownBy(() -> folder.requireCurrentScripts(true)).satisfies(error(LabError.LAB_OF_EARLIER_VERSION));
     }
 }

@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
+import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
@@ -277,7 +279,7 @@ final class PacketFilterTest {
     void clockJump_isRefusedForEtcd() {
         assertThatThrownBy(() -> site.scripts(new ResolvedFault.ClockJump(one, Duration.ofMinutes(5))))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "fault-not-possible");
+                .satisfies(error(EngineError.FAULT_NOT_POSSIBLE));
     }
 
     private static Lab lab() {

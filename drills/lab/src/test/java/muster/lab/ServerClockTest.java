@@ -1,5 +1,6 @@
 package muster.lab;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -85,7 +86,7 @@ final class ServerClockTest {
                                 new MemberDisks(lab.folder(), LabSpec.PAIR))
                         .scripts(new ResolvedFault.ClockJump(one, Duration.ofMinutes(5)), List.of(two)))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "no-own-clock")
+                .satisfies(error(LabError.NO_OWN_CLOCK))
                 .extracting(error -> ((UserException) Objects.requireNonNull(error)).remedy())
                 .isEqualTo("muster lab down && muster lab up --etcd 0 --postgres 2 --clocks");
     }

@@ -83,7 +83,7 @@ final class DecisionRecord {
 
     private static List<String> consequences(Findings findings, RunbookFacts runbookFacts) {
         List<String> lines = new ArrayList<>();
-        WriteCounts writeCounts = findings.accounts();
+        WriteCounts writeCounts = findings.writeCounts();
         if (writeCounts.readBack() && writeCounts.lost() == 0 && writeCounts.found() > 0) {
             lines.add("Good, because each of %s was in the store after recovery."
                     .formatted(Quantities.count(writeCounts.found(), "acknowledged write")));

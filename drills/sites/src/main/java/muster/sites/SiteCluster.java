@@ -321,7 +321,8 @@ public final class SiteCluster implements RegisteredSite {
         if (certificates == null) {
             throw new UserException(
                     SiteError.CERTIFICATE_UNREADABLE.with(
-                            cluster.name(), String.join("; ", snapshot.closed().values())),
+                            cluster.name(),
+                            String.join("; ", snapshot.failures().values())),
                     statusCommand());
         }
         return new EtcdKeys(
@@ -351,12 +352,12 @@ public final class SiteCluster implements RegisteredSite {
     }
 
     private void requireSurveys(SiteSnapshot snapshot, List<SiteServer> servers) {
-        String closed = servers.stream()
-                .map(server -> snapshot.closed().get(server.node()))
+        String failures = servers.stream()
+                .map(server -> snapshot.failures().get(server.node()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
-        if (!closed.isEmpty()) {
-            throw new UserException(SiteError.DRILLS_NOT_ALLOWED.with(closed), statusCommand());
+        if (!failures.isEmpty()) {
+            throw new UserException(SiteError.DRILLS_NOT_ALLOWED.with(failures), statusCommand());
         }
     }
 

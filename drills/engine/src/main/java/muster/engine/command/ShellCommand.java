@@ -60,10 +60,10 @@ public final class ShellCommand {
     /**
      * Creates a command from a script in Muster's resources, like {@link #script}.
      *
-     * @param secondary a class in the package of the resource
+     * @param neighbor a class in the package of the resource
      */
-    public static ShellCommand resource(Class<?> secondary, @CompileTimeConstant String name, String... arguments) {
-        try (InputStream file = secondary.getResourceAsStream(name)) {
+    public static ShellCommand resource(Class<?> neighbor, @CompileTimeConstant String name, String... arguments) {
+        try (InputStream file = neighbor.getResourceAsStream(name)) {
             if (file == null) {
                 throw new IllegalStateException("resource missing: " + name);
             }

@@ -54,7 +54,7 @@ public final class Injection implements AutoCloseable {
                 intent,
                 injectionContext.journal(),
                 injectionContext.clock());
-        faultRecovery.awaitNode(fault.away());
+        faultRecovery.awaitNode(fault.unreachableFor());
         if (fault.byHand()) {
             faultRecovery.byHand(
                     injectionContext.site().manualStep(),
@@ -182,7 +182,7 @@ public final class Injection implements AutoCloseable {
 
     private void prove() throws InterruptedException {
         ShellCommand command = sent.scripts().verifyInjected();
-        boolean nodeGoesDown = fault.away().isPositive();
+        boolean nodeGoesDown = fault.unreachableFor().isPositive();
         PollResult poll = nodeGoesDown
                 ? PollResult.awaitGone(witness, command, injectionContext.clock())
                 : PollResult.awaitEffect(witness, command, injectionContext.clock());

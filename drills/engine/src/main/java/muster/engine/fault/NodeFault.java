@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param scripts the commands that inject, verify and revert the fault
  * @param order the additional request to the manager of the servers; null if the scripts are enough
  * @param recoversWithin the time from setting the recovery timer until the node reverts the fault itself
- * @param away how long the node may be unreachable because of the fault; zero if it stays reachable
+ * @param unreachableFor how long the node may be unreachable because of the fault; zero if it stays reachable
  * @param byHand true if a person injects and reverts the fault
  */
 public record NodeFault(
@@ -23,7 +23,7 @@ public record NodeFault(
         FaultScripts scripts,
         @Nullable ManagerRequest order,
         Duration recoversWithin,
-        Duration away,
+        Duration unreachableFor,
         boolean byHand) {
 
     /** The time that a slow drill gets beyond its planned duration before the node reverts the fault. */
@@ -31,7 +31,8 @@ public record NodeFault(
 
     /** Returns the same fault with texts that do not show what it is. */
     NodeFault concealed() {
-        return new NodeFault("unannounced-fault", member, scripts.concealed(), order, recoversWithin, away, byHand);
+        return new NodeFault(
+                "unannounced-fault", member, scripts.concealed(), order, recoversWithin, unreachableFor, byHand);
     }
 
     /**

@@ -21,7 +21,7 @@ final class FigureTables {
 
     private static final int MOST_MISSING = 1_000;
 
-    static Findings.WriteCounts accounts(Evidence evidence, WriteAccounting accounting) {
+    static Findings.WriteCounts writeCounts(Evidence evidence, WriteAccounting accounting) {
         return new Findings.WriteCounts(
                 accounting.attempted(),
                 accounting.acknowledged().size(),

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param phases injected, first failed call, old leader lost, new leader agreed, first acknowledged write, full redundancy
  * @param gaps the gaps without acknowledgements: all writes first, then all reads, then the writes of each endpoint and each client
  * @param longestCall the call whose client waited longest
- * @param accounts the accounting of every write
+ * @param writeCounts the accounting of every write
  * @param elections the leaders by term
  * @param prediction the prediction compared with the measurement
  * @param instrument the precision of the measurements
@@ -48,7 +48,7 @@ public record Findings(
         List<Phase> phases,
         List<Gap> gaps,
         @Nullable LongestCall longestCall,
-        WriteCounts accounts,
+        @JsonProperty("accounts") WriteCounts writeCounts,
         ElectionFindings elections,
         Comparison prediction,
         Precision instrument,
@@ -280,7 +280,7 @@ public record Findings(
      * @param writes the longest time without an acknowledged write since the injection, over all members
      * @param each the same for each member
      * @param answers the longest time without a response to local reads, for each member
-     * @param accounts the accounting of every write
+     * @param writeCounts the accounting of every write
      * @param prediction the prediction from its own timers, compared with the measurement; null if the timers are unknown
      * @param elections the leaders by term
      * @param shares its members on the same node as a target of the fault, and whether one of them led
@@ -292,7 +292,7 @@ public record Findings(
             Gap writes,
             List<Gap> each,
             List<Gap> answers,
-            WriteCounts accounts,
+            @JsonProperty("accounts") WriteCounts writeCounts,
             @Nullable Comparison prediction,
             ElectionFindings elections,
             String shares,

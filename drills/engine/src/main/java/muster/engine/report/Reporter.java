@@ -61,7 +61,7 @@ public final class Reporter {
                 Phases.of(evidence, outage),
                 GapTable.of(evidence),
                 TrafficTable.longestCall(evidence).orElse(null),
-                FigureTables.accounts(evidence, accounting),
+                FigureTables.writeCounts(evidence, accounting),
                 FigureTables.elections(evidence),
                 PredictionComparison.of(evidence, outage),
                 FigureTables.instrument(evidence),

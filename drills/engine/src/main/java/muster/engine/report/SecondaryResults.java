@@ -32,7 +32,7 @@ final class SecondaryResults {
                 GapTable.writes(later),
                 GapTable.writesEach(later),
                 GapTable.answersEach(later),
-                FigureTables.accounts(secondary, WriteAccounting.of(secondary)),
+                FigureTables.writeCounts(secondary, WriteAccounting.of(secondary)),
                 comparison(later),
                 FigureTables.elections(secondary),
                 shares(secondary),

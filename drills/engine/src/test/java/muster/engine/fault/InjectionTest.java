@@ -309,7 +309,7 @@ class InjectionTest {
                 fault.scripts(),
                 request,
                 fault.recoversWithin(),
-                fault.away(),
+                fault.unreachableFor(),
                 fault.byHand());
     }
 

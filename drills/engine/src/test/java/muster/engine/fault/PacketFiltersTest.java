@@ -49,8 +49,7 @@ class PacketFiltersTest {
                     assertThat(error)
                             .satisfies(error(EngineError.PACKET_FILTER_FAILED)
                                     .with("place", "prod")
-                                    .with("ability", "delay packets")
-                                    .containing("reason", "sch_netem"));
+                                    .containing("ability", "sch_netem"));
                     assertThat(error.remedy()).contains("modprobe -a sch_netem sch_htb", "linux-modules-extra");
                 });
         assertThat(asked).allMatch(command -> command.contains("--check") || command.contains("unshare --net"));

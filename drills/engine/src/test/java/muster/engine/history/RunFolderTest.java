@@ -109,6 +109,6 @@ class RunFolderTest {
         }
         assertThatThrownBy(run::evidence)
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "run-without-start");
+                .satisfies(error(EngineError.RUN_WITHOUT_START));
     }
 }

@@ -133,7 +133,7 @@ class StatePermissionsTest {
     void restrict_refusesDirectoryOfAnotherUser() throws IOException {
         assertThatThrownBy(new StateFolder(ofAnotherUser())::restrictToOwner)
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "state-of-another-user");
+                .satisfies(error(EngineError.STATE_OF_ANOTHER_USER));
     }
 
     @Test
@@ -149,7 +149,7 @@ class StatePermissionsTest {
 
         assertThatThrownBy(new StateFolder(foreign)::restrictToOwner)
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "state-of-another-user");
+                .satisfies(error(EngineError.STATE_OF_ANOTHER_USER));
     }
 
     @Test

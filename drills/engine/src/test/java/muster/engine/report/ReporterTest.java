@@ -79,7 +79,7 @@ class ReporterTest {
                 .isEqualTo(new Findings.LongestCall(2, "write", "m1", 5 * MILLI, "acknowledged"));
         assertThat(findings.traffic()).containsExactly(new Findings.Traffic("write", 2, 2, 0, 0, 2 * MILLI, 5 * MILLI));
         assertThat(findings.fault()).isNull();
-        assertThat(findings.accounts().attempted()).isEqualTo(4);
+        assertThat(findings.writeCounts().attempted()).isEqualTo(4);
     }
 
     @Test
@@ -107,7 +107,7 @@ class ReporterTest {
         assertThat(findings.lanes().get(1).stretches())
                 .extracting(Findings.RolePeriod::state)
                 .containsExactly("leader", "dead", "no-leader", "follower");
-        assertThat(findings.accounts().unknownApplied()).isPositive();
+        assertThat(findings.writeCounts().unknownApplied()).isPositive();
         assertThat(findings.traffic())
                 .extracting(Findings.Traffic::kind)
                 .containsExactly("read", "write", "compare-and-set");
@@ -176,7 +176,7 @@ class ReporterTest {
         assertThat(findings.sentence())
                 .isEqualTo("400 acknowledged writes were lost. For 1.01 s nothing could be written.");
         assertThat(findings.exit()).isEqualTo(1);
-        assertThat(findings.accounts().lostOps()).hasSize(400);
+        assertThat(findings.writeCounts().lostOps()).hasSize(400);
     }
 
     @Test

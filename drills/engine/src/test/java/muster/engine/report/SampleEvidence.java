@@ -278,7 +278,7 @@ public final class SampleEvidence {
                 List.of(),
                 sample.gaps(),
                 null,
-                sample.accounts(),
+                sample.writeCounts(),
                 sample.elections(),
                 sample.prediction(),
                 sample.instrument(),

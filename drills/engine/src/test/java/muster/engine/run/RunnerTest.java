@@ -150,7 +150,7 @@ class RunnerTest {
                         .isLessThan(Long.MAX_VALUE));
         // At least 1.4 s at 200 operations per second, plus local reads.
         assertThat(ops).hasSizeGreaterThan(200);
-        Findings.WriteCounts writeCounts = run.findings().accounts();
+        Findings.WriteCounts writeCounts = run.findings().writeCounts();
         assertThat(writeCounts.readBack()).isTrue();
         assertThat(writeCounts.acknowledged()
                         + writeCounts.acknowledgedLate()
@@ -190,7 +190,7 @@ class RunnerTest {
 
         assertThat(forgotten).isNotEmpty();
         assertThat(run.by("lost-writes").verdict()).isEqualTo("broken");
-        assertThat(run.findings().accounts().lostOps()).containsExactlyInAnyOrderElementsOf(forgotten);
+        assertThat(run.findings().writeCounts().lostOps()).containsExactlyInAnyOrderElementsOf(forgotten);
         assertThat(run.by("lost-writes").witness())
                 .anySatisfy(line -> assertThat(line)
                         .contains(forgotten.stream()

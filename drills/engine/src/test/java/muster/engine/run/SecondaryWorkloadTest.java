@@ -60,8 +60,8 @@ class SecondaryWorkloadTest {
         Findings.SecondaryFindings etcd = only(run.findings().secondary());
         assertThat(etcd.writes().mostNanos()).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(550));
         assertThat(etcd.shares()).isEqualTo("m1, which was the leader");
-        assertThat(etcd.accounts().lost()).isZero();
-        assertThat(etcd.accounts().acknowledged()).isPositive();
+        assertThat(etcd.writeCounts().lost()).isZero();
+        assertThat(etcd.writeCounts().acknowledged()).isPositive();
         assertThat(etcd.each()).extracting(Findings.Gap::of).containsExactly("m1", "m2", "m3");
         assertThat(etcd.elections().leaders().getLast().leader()).isEqualTo("m3");
         assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo("holds");
@@ -87,7 +87,7 @@ class SecondaryWorkloadTest {
         assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo("broken");
         assertThat(run.by("secondary-lost-writes").witness())
                 .anyMatch(line -> line.startsWith("etcd: write %d ".formatted(forgotten.get())));
-        assertThat(run.findings().accounts().lost()).isZero();
+        assertThat(run.findings().writeCounts().lost()).isZero();
         assertThat(run.findings().exit()).isEqualTo(1);
     }
 

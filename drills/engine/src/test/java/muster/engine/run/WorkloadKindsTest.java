@@ -98,7 +98,7 @@ class WorkloadKindsTest {
         Rehearsal.Judged run = run(liar, drill);
         assertThat(run.by("elements-stay").verdict()).isEqualTo("broken");
         assertThat(String.join("\n", run.by("elements-stay").witness())).contains("e%d".formatted(forgotten.get()));
-        assertThat(run.findings().accounts().missing())
+        assertThat(run.findings().writeCounts().missing())
                 .singleElement()
                 .satisfies(missing -> assertThat(missing.op()).isEqualTo(forgotten.get()));
     }
@@ -128,11 +128,11 @@ class WorkloadKindsTest {
         // By Little's law, 32 clients that wait 40 ms each cannot exceed this. The warm-up has 79 writes per client.
         assertThat(throughput.perSecond()).isBetween(1L, 800L);
         assertThat(throughput.writes())
-                .isLessThanOrEqualTo(run.findings().accounts().acknowledged() - 32 * 79);
+                .isLessThanOrEqualTo(run.findings().writeCounts().acknowledged() - 32 * 79);
         assertThat(run.findings().sentence())
                 .endsWith("Throughput: at least %d writes per second, with 32 clients."
                         .formatted(throughput.perSecond()));
-        assertThat(run.findings().accounts().lost()).isZero();
+        assertThat(run.findings().writeCounts().lost()).isZero();
     }
 
     @Test
@@ -140,7 +140,7 @@ class WorkloadKindsTest {
         Rehearsal.Judged run =
                 run(new Rehearsal(folder), Observation.THROUGHPUT.drill(Duration.ofSeconds(4), "fake", List.of()));
 
-        assertThat(run.findings().accounts().acknowledged()).isLessThanOrEqualTo(25_000 + 32);
+        assertThat(run.findings().writeCounts().acknowledged()).isLessThanOrEqualTo(25_000 + 32);
         assertThat(run.findings().sentence()).doesNotContain("Writes stopped");
         assertThat(run.findings().exit()).isZero();
     }

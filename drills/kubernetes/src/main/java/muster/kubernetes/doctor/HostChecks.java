@@ -14,8 +14,8 @@ public final class HostChecks {
     private HostChecks() {}
 
     /** Returns the finding for a host that cannot be accessed. */
-    public static SiteFinding closed(String host, String why) {
-        return SiteFinding.closed(host, why, Suggestion.of("ssh %s true", host));
+    public static SiteFinding unreachable(String host, String why) {
+        return SiteFinding.unreachable(host, why, Suggestion.of("ssh %s true", host));
     }
 
     /** Returns the finding for a site without any access to its hosts. */

@@ -54,7 +54,7 @@ final class NodeChecks {
     private void rows(String node) {
         NodeCheckup checkup = examined.checkups().get(node);
         if (checkup == null) {
-            findings.add(closed(node));
+            findings.add(failures(node));
             return;
         }
         findings.add(
@@ -70,9 +70,9 @@ final class NodeChecks {
         disk(node, checkup);
     }
 
-    private SiteFinding closed(String node) {
-        String why = Objects.requireNonNullElse(examined.closed().get(node), "not queried");
-        return SiteFinding.closed(node, why, byHand(node));
+    private SiteFinding failures(String node) {
+        String why = Objects.requireNonNullElse(examined.failures().get(node), "not queried");
+        return SiteFinding.unreachable(node, why, byHand(node));
     }
 
     private Suggestion byHand(String node) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcd the status of each etcd member; null if etcd was not queried
  * @param listed the members in etcd's member list; empty if it is unknown
  * @param checkups the checkups by node name
- * @param closed why the checkup of a node failed, by node name
+ * @param failures why the checkup of a node failed, by node name
  * @param granted whether each permission is granted; empty if no API server responded
  * @param namespace why the namespace for the workload cannot be used; null if it can be used, or if this is unknown
  */
@@ -28,7 +28,7 @@ public record SiteExamination(
         @Nullable ClusterStatus etcd,
         List<ListedMember> listed,
         Map<String, NodeCheckup> checkups,
-        Map<String, String> closed,
+        Map<String, String> failures,
         Map<Permission, Boolean> granted,
         @Nullable String namespace) {
 
@@ -36,7 +36,7 @@ public record SiteExamination(
     public SiteExamination {
         listed = List.copyOf(listed);
         checkups = new TreeMap<>(checkups);
-        closed = new TreeMap<>(closed);
+        failures = new TreeMap<>(failures);
         granted = new LinkedHashMap<>(granted);
     }
 }

@@ -34,7 +34,7 @@ public record SiteFinding(String area, String name, boolean met, String found, S
      * @param why the reason; may contain {@link SiteSnapshot#NEXT} and a suggested command
      * @param otherwise the suggestion if the reason contains none
      */
-    static SiteFinding closed(String node, String why, Suggestion otherwise) {
+    static SiteFinding unreachable(String node, String why, Suggestion otherwise) {
         int next = why.indexOf(SiteSnapshot.NEXT);
         return next < 0
                 ? bad(node, "access", why, otherwise)

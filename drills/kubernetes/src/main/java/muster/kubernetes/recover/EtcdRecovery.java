@@ -80,11 +80,11 @@ public final class EtcdRecovery {
 
     /** Returns a report from every server. Read-only. */
     public List<MemberReport> survey(List<RecoverableServer> servers) throws InterruptedException {
-        List<MemberReport> accounts = new ArrayList<>();
+        List<MemberReport> reports = new ArrayList<>();
         for (RecoverableServer server : servers) {
-            accounts.add(script.survey(server));
+            reports.add(script.survey(server));
         }
-        return accounts;
+        return reports;
     }
 
     /** Returns the steps of a recovery. */
@@ -141,9 +141,9 @@ public final class EtcdRecovery {
         if (!startEntry.rehearsed() && !startEntry.snapshot().isEmpty()) {
             return false;
         }
-        List<MemberReport> accounts = survey(startEntry.servers());
-        return accounts.stream().noneMatch(MemberReport::reset)
-                && accounts.stream().anyMatch(MemberReport::serves);
+        List<MemberReport> reports = survey(startEntry.servers());
+        return reports.stream().noneMatch(MemberReport::reset)
+                && reports.stream().anyMatch(MemberReport::serves);
     }
 
     /**
@@ -225,10 +225,10 @@ public final class EtcdRecovery {
     private MemberReport verified(RecoveryEntry.Started startEntry) throws InterruptedException {
         long giveUp = System.nanoTime() + SETTLES.toNanos();
         while (true) {
-            List<MemberReport> accounts = survey(startEntry.servers());
-            String wrong = findProblem(accounts);
+            List<MemberReport> reports = survey(startEntry.servers());
+            String wrong = findProblem(reports);
             if (wrong.isEmpty()) {
-                return accounts.stream()
+                return reports.stream()
                         .filter(report -> report.node().equals(startEntry.survivor()))
                         .findFirst()
                         .orElseThrow();
@@ -240,17 +240,19 @@ public final class EtcdRecovery {
         }
     }
 
-    private static String findProblem(List<MemberReport> accounts) {
-        long terms = accounts.stream()
-                .map(report -> report.place() == null ? -1 : report.place().term())
+    private static String findProblem(List<MemberReport> reports) {
+        long terms = reports.stream()
+                .map(report -> report.raftPosition() == null
+                        ? -1
+                        : report.raftPosition().term())
                 .distinct()
                 .count();
-        for (MemberReport report : accounts) {
-            if (report.place() == null || !report.serves()) {
+        for (MemberReport report : reports) {
+            if (report.raftPosition() == null || !report.serves()) {
                 return "%s does not serve: %s".formatted(report.node(), report.describe());
             }
-            if (report.voters() != accounts.size()) {
-                return "%s knows %d voters of %d".formatted(report.node(), report.voters(), accounts.size());
+            if (report.voters() != reports.size()) {
+                return "%s knows %d voters of %d".formatted(report.node(), report.voters(), reports.size());
             }
         }
         return terms == 1 ? "" : "they are in different terms";
@@ -261,15 +263,16 @@ public final class EtcdRecovery {
         RecoveryEntry.Done started =
                 journal.done("start " + startEntry.survivor()).orElseThrow();
         MemberReport best = best(startEntry);
-        long bestRevision =
-                best == null || best.place() == null ? 0 : best.place().revision();
+        long bestRevision = best == null || best.raftPosition() == null
+                ? 0
+                : best.raftPosition().revision();
         DiscardedData loss = DiscardedData.of(
                 best == null ? "" : best.node(),
                 bestRevision,
                 kept(startEntry, started),
                 read(journal.folder().resolve(KEYS)));
         write(journal.folder().resolve(LOST), String.join("\n", loss.keys()) + "\n");
-        MemberReport.RaftPosition position = survivor.place();
+        MemberReport.RaftPosition position = survivor.raftPosition();
         return new RecoveryResult(
                 survivor.voters(),
                 position == null ? 0 : position.term(),
@@ -287,9 +290,9 @@ public final class EtcdRecovery {
      * reset.
      */
     private static long kept(RecoveryEntry.Started startEntry, RecoveryEntry.Done started) {
-        Optional<MemberReport.RaftPosition> own = startEntry.accounts().stream()
+        Optional<MemberReport.RaftPosition> own = startEntry.reports().stream()
                 .filter(report -> report.node().equals(startEntry.survivor()))
-                .map(MemberReport::place)
+                .map(MemberReport::raftPosition)
                 .filter(Objects::nonNull)
                 .findFirst();
         Matcher matcher = REVISION.matcher(started.output());
@@ -300,7 +303,7 @@ public final class EtcdRecovery {
     }
 
     private static @Nullable MemberReport best(RecoveryEntry.Started startEntry) {
-        List<MemberReport> ranked = new SurvivorSelection(startEntry.site(), startEntry.accounts()).ranked();
+        List<MemberReport> ranked = new SurvivorSelection(startEntry.site(), startEntry.reports()).ranked();
         return ranked.isEmpty() ? null : ranked.getFirst();
     }
 

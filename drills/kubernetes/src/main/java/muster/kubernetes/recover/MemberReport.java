@@ -1,5 +1,6 @@
 package muster.kubernetes.recover;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,37 +12,37 @@ import org.jspecify.annotations.Nullable;
  * The state of one server before a recovery.
  *
  * @param node the node's name
- * @param closed why the server could not be queried; empty if it was
+ * @param failure why the server could not be queried; empty if it was
  * @param unit the systemd state of its unit {@code k3s}
  * @param database true if it has etcd data
- * @param flagged true if K3s was reset and has not been started since
+ * @param resetFlag true if K3s was reset and has not been started since
  * @param reset true if an unfinished recovery has begun to reset it
- * @param taken the id of the recovery that has reserved this server; null if there is none
+ * @param reservedBy the id of the recovery that has reserved this server; null if there is none
  * @param databaseBytes the size of its etcd data
  * @param snapshotBytes the size of its snapshots
- * @param roomBytes the free space on its disk
+ * @param freeBytes the free space on its disk
  * @param serves true if it answered a linearizable read, which proves that the cluster has a quorum
  * @param voters the number of voters that it knows; 0 if unknown
  * @param revision the revision of its store; 0 if unknown
  * @param answers true if its member responded; otherwise the end of its log was read from its files
- * @param place the end of its member's raft log; null if unknown
+ * @param raftPosition the end of its member's raft log; null if unknown
  */
 public record MemberReport(
         String node,
-        String closed,
+        @JsonProperty("closed") String failure,
         String unit,
         boolean database,
-        boolean flagged,
+        @JsonProperty("flagged") boolean resetFlag,
         boolean reset,
-        @Nullable String taken,
+        @JsonProperty("taken") @Nullable String reservedBy,
         long databaseBytes,
         long snapshotBytes,
-        long roomBytes,
+        @JsonProperty("roomBytes") long freeBytes,
         boolean serves,
         int voters,
         long revision,
         boolean answers,
-        @Nullable RaftPosition place) {
+        @JsonProperty("place") @Nullable RaftPosition raftPosition) {
 
     /**
      * The end of a member's raft log. The log with the later last term is more up to date; if the terms are equal,
@@ -67,7 +68,7 @@ public record MemberReport(
     }
 
     /** Returns the report for a server that could not be queried. */
-    static MemberReport closed(String node, String why) {
+    static MemberReport failed(String node, String why) {
         return new MemberReport(node, why, "unknown", false, false, false, null, 0, 0, 0, false, 0, 0, false, null);
     }
 
@@ -103,15 +104,15 @@ public record MemberReport(
     MemberReport withEnd(Optional<WriteAheadLog.End> end) {
         return new MemberReport(
                 node,
-                closed,
+                failure,
                 unit,
                 database,
-                flagged,
+                resetFlag,
                 reset,
-                taken,
+                reservedBy,
                 databaseBytes,
                 snapshotBytes,
-                roomBytes,
+                freeBytes,
                 serves,
                 voters,
                 revision,
@@ -122,21 +123,21 @@ public record MemberReport(
 
     /** Returns whether the server has etcd data but the end of its log is unknown. */
     boolean silent() {
-        return database && place == null;
+        return database && raftPosition == null;
     }
 
     /** Describes the server's state. */
     public String describe() {
-        if (!closed.isEmpty()) {
-            return "cannot be asked: " + closed;
+        if (!failure.isEmpty()) {
+            return "cannot be asked: " + failure;
         }
         if (!database) {
             return "k3s is %s; it has no etcd data".formatted(unit);
         }
-        if (place == null) {
+        if (raftPosition == null) {
             return "k3s is %s; term and index not known".formatted(unit);
         }
-        return "k3s is %s; %s%s".formatted(unit, place.describe(), answers ? "" : " (read from its log)");
+        return "k3s is %s; %s%s".formatted(unit, raftPosition.describe(), answers ? "" : " (read from its log)");
     }
 
     private static long number(@Nullable String text) {

@@ -79,11 +79,11 @@ public final class QuorumRecoveryAction implements Procedure {
     @Override
     public String perform(Guards session, Procedure.ProgressListener listener) throws InterruptedException {
         EtcdRecovery recovery = new EtcdRecovery(recoveryContext.access(), session);
-        List<MemberReport> accounts = recovery.survey(recoveryContext.servers());
+        List<MemberReport> reports = recovery.survey(recoveryContext.servers());
         String snapshot = restores ? recovery.saved(spared) : "";
-        MemberReport survivor = new SurvivorSelection(recoveryContext.site(), accounts)
+        MemberReport survivor = new SurvivorSelection(recoveryContext.site(), reports)
                 .choose(restores ? spared.node() : null, Set.of(), restores);
-        RecoveryEntry.Started startEntry = begun(accounts, survivor.node(), snapshot);
+        RecoveryEntry.Started startEntry = begun(reports, survivor.node(), snapshot);
         try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), startEntry)) {
             prepare(recovery, journal, adapt(listener));
             left = true;
@@ -142,10 +142,10 @@ public final class QuorumRecoveryAction implements Procedure {
         }
     }
 
-    private RecoveryEntry.Started begun(List<MemberReport> accounts, String survivor, String snapshot) {
+    private RecoveryEntry.Started begun(List<MemberReport> reports, String survivor, String snapshot) {
         Instant now = Instant.now();
         return new RecoveryEntry.Started(
-                NAME.format(now), recoveryContext.site(), now, survivor, snapshot, recoveryContext.servers(), accounts);
+                NAME.format(now), recoveryContext.site(), now, survivor, snapshot, recoveryContext.servers(), reports);
     }
 
     private static EtcdRecovery.RecoveryListener adapt(Procedure.ProgressListener listener) {

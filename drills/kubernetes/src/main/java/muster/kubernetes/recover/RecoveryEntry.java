@@ -18,7 +18,7 @@ public sealed interface RecoveryEntry {
      * @param survivor the node from which the cluster is rebuilt
      * @param snapshot the path on that node of the snapshot that replaces its data; empty if it keeps its data
      * @param servers all servers of the cluster, in the order in which they are restarted
-     * @param accounts the servers' reports from before the recovery
+     * @param reports the servers' reports from before the recovery
      * @param ssh how to reach the servers of a cluster that is not a site; null for a site
      */
     @JsonTypeName("begun")
@@ -29,7 +29,7 @@ public sealed interface RecoveryEntry {
             String survivor,
             String snapshot,
             List<RecoverableServer> servers,
-            List<MemberReport> accounts,
+            @JsonProperty("accounts") List<MemberReport> reports,
             @Nullable SshCluster ssh)
             implements RecoveryEntry {
         /** The prefix of the ids of recoveries that are actions of a drill. */
@@ -37,7 +37,7 @@ public sealed interface RecoveryEntry {
 
         public Started {
             servers = List.copyOf(servers);
-            accounts = List.copyOf(accounts);
+            reports = List.copyOf(reports);
         }
 
         /** Creates the entry for a recovery of a site. */
@@ -48,8 +48,8 @@ public sealed interface RecoveryEntry {
                 String survivor,
                 String snapshot,
                 List<RecoverableServer> servers,
-                List<MemberReport> accounts) {
-            this(id, site, at, survivor, snapshot, servers, accounts, null);
+                List<MemberReport> reports) {
+            this(id, site, at, survivor, snapshot, servers, reports, null);
         }
 
         /** Returns whether the recovery is an action of a drill, which itself moved the lost data away. */

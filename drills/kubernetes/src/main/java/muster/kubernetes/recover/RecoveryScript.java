@@ -41,12 +41,12 @@ final class RecoveryScript {
         try {
             Shell.Result result = run(server, "survey", NOBODY, "", QUERY_LIMIT);
             if (!result.ok()) {
-                return MemberReport.closed(server.node(), result.describe());
+                return MemberReport.failed(server.node(), result.describe());
             }
             MemberReport report = MemberReport.of(server.node(), result.out());
             return report.silent() ? report.withEnd(logEnd(server)) : report;
         } catch (CodedException e) {
-            return MemberReport.closed(server.node(), String.valueOf(e.getMessage()));
+            return MemberReport.failed(server.node(), String.valueOf(e.getMessage()));
         }
     }
 

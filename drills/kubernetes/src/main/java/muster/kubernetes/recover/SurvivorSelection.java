@@ -15,16 +15,16 @@ public final class SurvivorSelection {
     private static final long MARGIN_BYTES = 64L << 20;
 
     private final String site;
-    private final List<MemberReport> accounts;
+    private final List<MemberReport> reports;
 
     /**
      * Creates the selection.
      *
-     * @param accounts a report from each server that has, or had, an etcd member
+     * @param reports a report from each server that has, or had, an etcd member
      */
-    public SurvivorSelection(String site, List<MemberReport> accounts) {
+    public SurvivorSelection(String site, List<MemberReport> reports) {
         this.site = site;
-        this.accounts = List.copyOf(accounts);
+        this.reports = List.copyOf(reports);
     }
 
     /**
@@ -32,9 +32,10 @@ public final class SurvivorSelection {
      * name.
      */
     public List<MemberReport> ranked() {
-        return accounts.stream()
-                .filter(account -> account.place() != null)
-                .sorted(Comparator.comparing(MemberReport::place, Comparator.nullsFirst(Comparator.naturalOrder()))
+        return reports.stream()
+                .filter(report -> report.raftPosition() != null)
+                .sorted(Comparator.comparing(
+                                MemberReport::raftPosition, Comparator.nullsFirst(Comparator.naturalOrder()))
                         .reversed()
                         .thenComparing(MemberReport::node))
                 .toList();
@@ -53,7 +54,7 @@ public final class SurvivorSelection {
         if (!snapshot) {
             requireNoQuorum();
         }
-        requireAsked(lost);
+        requireReachable(lost);
         if (wanted == null && !snapshot) {
             requireNoneSilent(lost);
         }
@@ -63,28 +64,28 @@ public final class SurvivorSelection {
     }
 
     private void requireNoQuorum() {
-        accounts.stream().filter(MemberReport::serves).findFirst().ifPresent(account -> {
+        reports.stream().filter(MemberReport::serves).findFirst().ifPresent(report -> {
             throw new UserException(
-                    KubernetesError.QUORUM_EXISTS.with(site, account.node()),
+                    KubernetesError.QUORUM_EXISTS.with(site, report.node()),
                     "bring the others back one at a time (see: muster drills show etcd-member-replace); to go back to a snapshot: --snapshot FILE");
         });
     }
 
-    private void requireAsked(Set<String> lost) {
-        accounts.stream()
-                .filter(account -> !account.closed().isEmpty() && !lost.contains(account.node()))
+    private void requireReachable(Set<String> lost) {
+        reports.stream()
+                .filter(report -> !report.failure().isEmpty() && !lost.contains(report.node()))
                 .findFirst()
-                .ifPresent(account -> {
+                .ifPresent(report -> {
                     throw new UserException(
-                            KubernetesError.LOST_SERVER_MAY_RUN.with(account.node(), account.closed()),
+                            KubernetesError.LOST_SERVER_MAY_RUN.with(report.node(), report.failure()),
                             Suggestion.of(
                                     "make it reachable, or switch it off permanently and add: --lost %s",
-                                    account.node()));
+                                    report.node()));
                 });
     }
 
     private void requireNoneSilent(Set<String> lost) {
-        String silent = accounts.stream()
+        String silent = reports.stream()
                 .filter(MemberReport::silent)
                 .map(MemberReport::node)
                 .filter(node -> !lost.contains(node))
@@ -109,42 +110,41 @@ public final class SurvivorSelection {
     }
 
     private MemberReport named(String wanted) {
-        return accounts.stream()
-                .filter(account -> account.node().equals(wanted))
+        return reports.stream()
+                .filter(report -> report.node().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> UserException.usage(
                         KubernetesError.UNKNOWN_SERVER.with(
-                                wanted,
-                                accounts.stream().map(MemberReport::node).collect(Collectors.joining(", "))),
-                        Suggestion.of("--survivor %s", accounts.getFirst().node())));
+                                wanted, reports.stream().map(MemberReport::node).collect(Collectors.joining(", "))),
+                        Suggestion.of("--survivor %s", reports.getFirst().node())));
     }
 
     private static void requireResettable(MemberReport survivor, boolean snapshot) {
-        if (!survivor.closed().isEmpty()) {
+        if (!survivor.failure().isEmpty()) {
             throw new UserException(
-                    KubernetesError.SURVIVOR_UNREACHABLE.with(survivor.node(), survivor.closed()),
+                    KubernetesError.SURVIVOR_UNREACHABLE.with(survivor.node(), survivor.failure()),
                     "name another --survivor");
         }
         if (!survivor.database() && !snapshot) {
             throw new UserException(
                     KubernetesError.SURVIVOR_WITHOUT_DATA.with(survivor.node()), "name another --survivor");
         }
-        if (survivor.flagged()) {
+        if (survivor.resetFlag()) {
             throw new UserException(
                     KubernetesError.SERVER_ALREADY_RESET.with(survivor.node()),
                     Suggestion.of("ssh %s systemctl start k3s, and then repeat this command", survivor.node()));
         }
-        if (survivor.taken() != null) {
+        if (survivor.reservedBy() != null) {
             throw new UserException(
-                    KubernetesError.ANOTHER_RECOVERY_RUNS.with(survivor.node(), survivor.taken()),
+                    KubernetesError.ANOTHER_RECOVERY_RUNS.with(survivor.node(), survivor.reservedBy()),
                     Suggestion.of(
                             "continue it there; or, if it was abandoned: ssh %s rm /var/lib/muster/recovery",
                             survivor.node()));
         }
         long needed = survivor.databaseBytes() + survivor.snapshotBytes() + MARGIN_BYTES;
-        if (needed > survivor.roomBytes()) {
+        if (needed > survivor.freeBytes()) {
             throw new UserException(
-                    KubernetesError.NO_SPACE_FOR_BACKUP.with(survivor.node(), needed >> 20, survivor.roomBytes() >> 20),
+                    KubernetesError.NO_SPACE_FOR_BACKUP.with(survivor.node(), needed >> 20, survivor.freeBytes() >> 20),
                     "free disk space in its K3s data directory");
         }
     }

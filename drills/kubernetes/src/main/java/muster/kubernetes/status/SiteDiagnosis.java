@@ -169,9 +169,9 @@ public final class SiteDiagnosis {
     }
 
     private void checkNodeAccess(Datastore datastore) {
-        snapshot.closed().forEach((node, why) -> unseen.add(why.startsWith(node) ? why : node + ": " + why));
+        snapshot.failures().forEach((node, why) -> unseen.add(why.startsWith(node) ? why : node + ": " + why));
         boolean members = datastore.kind() == Datastore.Kind.EMBEDDED_ETCD;
-        if (!snapshot.entered()) {
+        if (!snapshot.hasNodeAccess()) {
             unseen.add(
                     members
                             ? "etcd members: they require a client certificate from the servers, and no node access is configured (--ssh, --agent)"

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     responded
  * @param nodes the nodes as the API server reports them, or from an earlier query if it does not respond
  * @param surveys the surveys of the servers, by node name
- * @param closed why the survey of a server failed, by node name
- * @param entered false if there is no access to the nodes at all
+ * @param failures why the survey of a server failed, by node name
+ * @param hasNodeAccess false if there is no access to the nodes at all
  * @param certificates the certificates for access to etcd; null if they could not be read
  */
 public record SiteSnapshot(
@@ -30,8 +30,8 @@ public record SiteSnapshot(
         String apiDescription,
         List<KnownNode> nodes,
         Map<String, NodeSurvey> surveys,
-        Map<String, String> closed,
-        boolean entered,
+        Map<String, String> failures,
+        boolean hasNodeAccess,
         @Nullable EtcdCertificates certificates) {
 
     /** Separates the reason from the suggested command in a value of {@code closed}. */
@@ -41,7 +41,7 @@ public record SiteSnapshot(
     public SiteSnapshot {
         nodes = List.copyOf(nodes);
         surveys = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(surveys));
-        closed = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(closed));
+        failures = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(failures));
     }
 
     /** Returns whether all fields of the nodes are valid. If not, the nodes must not be stored for later use. */

@@ -70,7 +70,7 @@ class PodReadinessTest {
         assertThatThrownBy(() -> PodReadiness.require(
                         new LeadershipView(List.of(server("a-0", "7", StatusSample.Role.NO_LEADER, null, 3))), "home"))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "no-primary");
+                .satisfies(error(KubernetesError.NO_PRIMARY));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.kubernetes.recover;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,7 +216,7 @@ class QuorumRecoveryActionTest {
 
         assertThatThrownBy(() -> perform(rehearsal(false)))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "quorum-exists");
+                .satisfies(error(KubernetesError.QUORUM_EXISTS));
 
         assertThat(nodes.gated).isEmpty();
     }

@@ -30,13 +30,13 @@ class SurvivorSelectionTest {
         return MemberReport.of(node, "unit inactive\nwal yes\ndatabase 1000\n" + ROOM);
     }
 
-    private static String survivor(MemberReport... accounts) {
-        return choose(null, Set.of(), false, accounts).node();
+    private static String survivor(MemberReport... reports) {
+        return choose(null, Set.of(), false, reports).node();
     }
 
     private static MemberReport choose(
-            @Nullable String wanted, Set<String> lost, boolean snapshot, MemberReport... accounts) {
-        return new SurvivorSelection("home", List.of(accounts)).choose(wanted, lost, snapshot);
+            @Nullable String wanted, Set<String> lost, boolean snapshot, MemberReport... reports) {
+        return new SurvivorSelection("home", List.of(reports)).choose(wanted, lost, snapshot);
     }
 
     @Test
@@ -73,7 +73,7 @@ class SurvivorSelectionTest {
 
     @Test
     void unreachableMember_mustBeDeclaredLost() {
-        MemberReport away = MemberReport.closed("n3", "no route to host");
+        MemberReport away = MemberReport.failed("n3", "no route to host");
         assertThatThrownBy(() -> survivor(answering("n1", 4, 900, 700), wiped("n2"), away))
                 .satisfies(error(KubernetesError.LOST_SERVER_MAY_RUN).with("node", "n3"));
         assertThat(choose(null, Set.of("n3"), false, answering("n1", 4, 900, 700), wiped("n2"), away)
@@ -83,8 +83,8 @@ class SurvivorSelectionTest {
 
     @Test
     void survivorWithResetFlag_isRefused() {
-        MemberReport flagged = MemberReport.of("n1", "unit inactive\nwal yes\nflag yes\nterm 4\nindex 9\n" + ROOM);
-        assertThatThrownBy(() -> survivor(flagged, wiped("n2"), wiped("n3")))
+        MemberReport resetFlag = MemberReport.of("n1", "unit inactive\nwal yes\nflag yes\nterm 4\nindex 9\n" + ROOM);
+        assertThatThrownBy(() -> survivor(resetFlag, wiped("n2"), wiped("n3")))
                 .satisfies(error(KubernetesError.SERVER_ALREADY_RESET));
     }
 

@@ -121,9 +121,9 @@ class PodSiteTest {
                 site(List.of("n1", "n2"), FIRST, SECOND),
                 last,
                 "pg-1: without n1 only 1 of 2 etcd members are left, which is not a quorum");
-        ServerPod secondary = new ServerPod("pg-0", "uid-0", "n1", "10.42.1.8");
+        ServerPod onSameNode = new ServerPod("pg-0", "uid-0", "n1", "10.42.1.8");
         refused(
-                site(List.of("n1", "n2", "n3"), secondary, SECOND),
+                site(List.of("n1", "n2", "n3"), onSameNode, SECOND),
                 last,
                 "pg-1: every PostgreSQL server of its set is on n1");
         throughApi = true;

@@ -81,7 +81,7 @@ class QuorumLossFaultTest {
                     .satisfies(error(KubernetesError.TOO_FEW_SERVERS)
                             .with("site", "home")
                             .with("count", size))
-                    .hasFieldOrPropertyWithValue("code", "too-few-servers");
+                    .satisfies(error(KubernetesError.TOO_FEW_SERVERS));
         }
         ServerSite five = site(5);
         assertThat(five.procedure(new ResolvedAction.Restore(five.members().getLast())))

@@ -1,5 +1,6 @@
 package muster.kubernetes.ssh;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import muster.engine.command.TestCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.kubernetes.MachineCheck;
+import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +98,7 @@ final class SshShellTest extends ShellContract {
     void unknownHost_throwsUserException() {
         assertThatThrownBy(() -> access.shell("no-such-node.invalid").run(ShellCommand.script("true"), AMPLE))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "ssh-host-unresolved");
+                .satisfies(error(KubernetesError.SSH_HOST_UNRESOLVED));
     }
 
     @Test

@@ -117,7 +117,7 @@ final class ClusterMachineCheckTest {
         api.close();
         assertThatThrownBy(() -> check.require("n1", NODE, DAYS))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "machine-unknown");
+                .satisfies(error(KubernetesError.MACHINE_UNKNOWN));
     }
 
     @Test

@@ -36,7 +36,7 @@ final class K3sLabSpecTest {
         assertThatThrownBy(() -> K3sLabSpec.of(servers, program, null))
                 .isInstanceOfSatisfying(
                         UserException.class, e -> assertThat(e.usage()).isTrue())
-                .hasFieldOrPropertyWithValue("code", "number-out-of-range");
+                .satisfies(error(LabError.INVALID_K3S_COUNT));
         assertThat(K3sLabSpec.of(1, program, null).servers()).isEqualTo(1);
         assertThat(K3sLabSpec.of(3, program, null).servers()).isEqualTo(3);
     }

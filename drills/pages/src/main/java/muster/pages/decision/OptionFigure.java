@@ -43,7 +43,7 @@ record OptionFigure(Kind kind, long least, long most) {
     /** Returns the figures of a whole run. Those that it did not measure are missing. */
     static List<OptionFigure> of(Findings findings) {
         List<OptionFigure> figures = new ArrayList<>();
-        WriteCounts writeCounts = findings.accounts();
+        WriteCounts writeCounts = findings.writeCounts();
         if (writeCounts.readBack()) {
             figures.add(exactly(Kind.MISSING_WRITES, writeCounts.lost() + writeCounts.diverged()));
         }

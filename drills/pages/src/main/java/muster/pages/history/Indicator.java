@@ -40,7 +40,7 @@ public enum Indicator {
     LOST_WRITES("lost writes", Unit.WRITES) {
         @Override
         Optional<Measurement> measure(Findings findings) {
-            return counted(findings, findings.accounts().lost());
+            return counted(findings, findings.writeCounts().lost());
         }
     },
 
@@ -48,7 +48,7 @@ public enum Indicator {
     DIVERGED_WRITES("diverged writes", Unit.WRITES) {
         @Override
         Optional<Measurement> measure(Findings findings) {
-            return counted(findings, findings.accounts().diverged());
+            return counted(findings, findings.writeCounts().diverged());
         }
     };
 
@@ -107,7 +107,9 @@ public enum Indicator {
     }
 
     Optional<Measurement> counted(Findings findings, long writes) {
-        return findings.accounts().readBack() ? Optional.of(new Measurement(this, writes, writes)) : Optional.empty();
+        return findings.writeCounts().readBack()
+                ? Optional.of(new Measurement(this, writes, writes))
+                : Optional.empty();
     }
 
     Optional<Measurement> outage(Findings findings, String kind) {

@@ -36,7 +36,7 @@ public record WitnessPicture(Report report, List<Operation> calls) {
                                 .flatMap(List::stream)
                                 .flatMap(
                                         line -> NUMBERED.matcher(line).results().map(WitnessPicture::number)),
-                        findings.accounts().lostOps().stream())
+                        findings.writeCounts().lostOps().stream())
                 .collect(Collectors.toSet());
         OperationList all = report.evidence().calls();
         OperationList calls = all.where(index -> named.contains(all.id(index)));

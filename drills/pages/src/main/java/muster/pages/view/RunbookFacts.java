@@ -43,7 +43,7 @@ public final class RunbookFacts {
                         new Fact("Longest call", longest()),
                         new Fact(
                                 "Writes with an unknown outcome",
-                                Quantities.grouped(findings.accounts().unknown())),
+                                Quantities.grouped(findings.writeCounts().unknown())),
                         new Fact("Acknowledged writes lost", lost()),
                         new Fact("Predicted", findings.prediction().predicted()),
                         new Fact("Result", findings.prediction().fits()))
@@ -132,7 +132,7 @@ public final class RunbookFacts {
 
     /** Describes the outcome of all writes in one sentence. */
     public String writes() {
-        WriteCounts writeCounts = findings.accounts();
+        WriteCounts writeCounts = findings.writeCounts();
         String sent = "%s: %s acknowledged%s, %s refused, %s unknown"
                 .formatted(
                         Quantities.count(writeCounts.attempted(), "write"),
@@ -160,7 +160,7 @@ public final class RunbookFacts {
     }
 
     private String lost() {
-        WriteCounts writeCounts = findings.accounts();
+        WriteCounts writeCounts = findings.writeCounts();
         return writeCounts.readBack() ? Quantities.grouped(writeCounts.lost()) : "not known: they were not read back";
     }
 

@@ -115,7 +115,7 @@ final class SharedNodeSection {
     }
 
     private static String lost(SecondaryFindings secondary) {
-        Findings.WriteCounts writeCounts = secondary.accounts();
+        Findings.WriteCounts writeCounts = secondary.writeCounts();
         return writeCounts.readBack()
                 ? "%s of %s"
                         .formatted(

@@ -33,7 +33,7 @@ final class WriteSection {
     }
 
     private List<PageBlock> accounts() {
-        WriteCounts accounts = findings.accounts();
+        WriteCounts accounts = findings.writeCounts();
         PageTable.Builder table =
                 new PageTable.Builder("", Column.text("Account"), Column.figures("Writes"), Column.text("Meaning"));
         entry(table, "attempted", accounts.attempted(), "were sent");

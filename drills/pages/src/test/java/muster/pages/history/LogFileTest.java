@@ -1,5 +1,6 @@
 package muster.pages.history;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import muster.engine.error.UserException;
+import muster.pages.error.PageError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +60,7 @@ class LogFileTest {
 
         assertThatThrownBy(() -> write(List.of()))
                 .isInstanceOf(UserException.class)
-                .hasFieldOrPropertyWithValue("code", "foreign-file");
+                .satisfies(error(PageError.FOREIGN_FILE));
         assertThat(file).hasContent("my own notes");
     }
 

@@ -70,7 +70,7 @@ final class CopyWatch implements AutoCloseable {
 
     private long size() throws InterruptedException {
         try {
-            return node.room().needed();
+            return node.copySpace().needed();
         } catch (CodedException e) {
             // On plain hosts, only a running server reports its size.
             return 0;

@@ -22,7 +22,7 @@ public interface LosingNode {
     List<DiskSpace> space() throws InterruptedException;
 
     /** Returns whether the machine has room for a full copy of the server's data. Read-only. */
-    CopySpace room() throws InterruptedException;
+    CopySpace copySpace() throws InterruptedException;
 
     /** Shuts the server down cleanly. Does nothing if it is not running. */
     String stop() throws InterruptedException;

@@ -192,7 +192,7 @@ public final class Reconciliation {
         try (SplitBrainSurvey survey = SplitBrainSurvey.open(pair, progress::compares)) {
             text = salvage(survey, journal);
         }
-        LosingNode.CopySpace space = node.room();
+        LosingNode.CopySpace space = node.copySpace();
         requireConsent(
                 journal,
                 space.fits() ? List.of() : List.of(withoutCopy(journal.begun().loser(), space)));

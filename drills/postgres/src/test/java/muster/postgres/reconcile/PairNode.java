@@ -39,7 +39,7 @@ final class PairNode implements LosingNode {
     }
 
     @Override
-    public CopySpace room() {
+    public CopySpace copySpace() {
         return new CopySpace(1, 2);
     }
 

@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.error.ClusterException;
 import muster.postgres.connection.PostgresAccess;
+import muster.postgres.error.PostgresError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,7 +75,7 @@ class RetainedRowsTest {
             assertThatThrownBy(() -> leftBehind.salvage(
                             pair.first().member(), AcknowledgementLookup.NOBODY, state.resolve("salvaged-p1")))
                     .isInstanceOf(ClusterException.class)
-                    .hasFieldOrPropertyWithValue("code", "split-brain-undecided")
+                    .satisfies(error(PostgresError.SPLIT_BRAIN_UNDECIDED))
                     .hasMessageContaining("p2 does not answer");
             assertThat(state).isEmptyDirectory();
         }

@@ -72,10 +72,10 @@ public final class HostDoctor {
         try {
             findings.addAll(HostChecks.of(host, NodeCheckup.of(host, access.shell(host), "")));
         } catch (UserException e) {
-            findings.add(HostChecks.closed(host, e.getMessage() + SiteSnapshot.NEXT + e.remedy()));
+            findings.add(HostChecks.unreachable(host, e.getMessage() + SiteSnapshot.NEXT + e.remedy()));
             return;
         } catch (ClusterException e) {
-            findings.add(HostChecks.closed(host, String.valueOf(e.getMessage())));
+            findings.add(HostChecks.unreachable(host, String.valueOf(e.getMessage())));
             return;
         }
         units.surveys().forEach((HostStatusCollector.HostUnit hostUnit, HostSurvey survey) -> {

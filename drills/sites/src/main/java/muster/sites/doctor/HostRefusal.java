@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the new site's name
  * @param hosts the hosts from the command line
- * @param entered true if SSH access is configured
+ * @param hasNodeAccess true if SSH access is configured
  */
-record HostRefusal(String name, PlainHosts hosts, boolean entered) {
+record HostRefusal(String name, PlainHosts hosts, boolean hasNodeAccess) {
 
     private static final String REFUSED = "Connection refused";
 
@@ -64,13 +64,13 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
         ClusterStatus etcd = status.etcd();
         if (etcd != null && etcd.exit() == 3) {
             String why = describeEtcd(etcd);
-            if (!entered && why.contains(REFUSED)) {
+            if (!hasNodeAccess && why.contains(REFUSED)) {
                 throw new UserException(
                         SiteError.NO_MEMBER_ANSWERS.with(name, why),
                         "if they listen on localhost only, add --ssh CONFIG to connect through SSH");
             }
             throw new UserException(
-                    SiteError.ETCD_PORTS_CLOSED.with(name, why, closed(status)), etcdctl("endpoint", "status"));
+                    SiteError.ETCD_PORTS_CLOSED.with(name, why, closedPorts(status)), etcdctl("endpoint", "status"));
         }
         PostgresStatus postgres = status.postgres();
         if (postgres != null && postgres.exit() == 3) {
@@ -148,7 +148,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean entered) {
                 .collect(Collectors.joining("; "));
     }
 
-    private static String closed(HostsStatus status) {
+    private static String closedPorts(HostsStatus status) {
         return status.notChecked().isEmpty() ? "" : "; " + status.notChecked().getFirst();
     }
 

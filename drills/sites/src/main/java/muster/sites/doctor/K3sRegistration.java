@@ -53,7 +53,7 @@ public final class K3sRegistration {
                     null);
             context.registry().put(entry);
             context.registry().remember(name, snapshot.nodes());
-            return new AddedSite(entry, List.copyOf(snapshot.closed().values()));
+            return new AddedSite(entry, List.copyOf(snapshot.failures().values()));
         }
     }
 }

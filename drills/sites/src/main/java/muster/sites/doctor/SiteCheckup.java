@@ -42,10 +42,10 @@ public final class SiteCheckup {
             SiteSnapshot snapshot = collected.snapshot();
             NodeAccess access = collector.nodeAccess();
             Map<String, NodeCheckup> checkups = new LinkedHashMap<>();
-            Map<String, String> closed = new LinkedHashMap<>(snapshot.closed());
+            Map<String, String> failures = new LinkedHashMap<>(snapshot.failures());
             if (access != null) {
                 for (KnownNode node : snapshot.nodes()) {
-                    checkup(node, snapshot, access, checkups, closed);
+                    checkup(node, snapshot, access, checkups, failures);
                 }
             }
             Map<Permission, Boolean> granted = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ public final class SiteCheckup {
                     collected.etcd(),
                     collected.listed(),
                     checkups,
-                    closed,
+                    failures,
                     granted,
                     namespace);
             return SiteDoctor.judge(examined, Instant.now());
@@ -68,7 +68,7 @@ public final class SiteCheckup {
             SiteSnapshot snapshot,
             NodeAccess access,
             Map<String, NodeCheckup> checkups,
-            Map<String, String> closed)
+            Map<String, String> failures)
             throws InterruptedException {
         NodeSurvey survey = snapshot.surveys().get(node.name());
         if (survey == null) {
@@ -78,9 +78,9 @@ public final class SiteCheckup {
             checkups.put(
                     node.name(), NodeCheckup.of(node.name(), access.shell(node.name()), survey.data() + "/server/db"));
         } catch (UserException e) {
-            closed.put(node.name(), e.getMessage() + SiteSnapshot.NEXT + e.remedy());
+            failures.put(node.name(), e.getMessage() + SiteSnapshot.NEXT + e.remedy());
         } catch (ClusterException e) {
-            closed.put(node.name(), String.valueOf(e.getMessage()));
+            failures.put(node.name(), String.valueOf(e.getMessage()));
         }
     }
 

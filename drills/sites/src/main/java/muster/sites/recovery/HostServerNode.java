@@ -156,7 +156,7 @@ final class HostServerNode implements LosingNode {
     }
 
     @Override
-    public CopySpace room() throws InterruptedException {
+    public CopySpace copySpace() throws InterruptedException {
         int port = place(loser).port();
         return new CopySpace(
                 Long.parseLong(script.fact(loser, port, "bytes")), Long.parseLong(script.fact(loser, port, "free")));

@@ -65,7 +65,7 @@ final class LosingServerNode implements LosingNode {
     }
 
     @Override
-    public CopySpace room() throws InterruptedException {
+    public CopySpace copySpace() throws InterruptedException {
         String[] bytes = done("room").split(" ", -1);
         return new CopySpace(Long.parseLong(bytes[0]), Long.parseLong(bytes[1]));
     }

@@ -56,7 +56,9 @@ public final class QuorumRecoveryPlanner {
                 found.servers().stream().map(RecoverableServer::node).toList();
         for (String node : choices.lost()) {
             if (!nodes.contains(node)) {
-                throw UserException.usage(SiteError.UNKNOWN_LOST_SERVER.with(node), Suggestion.list(nodes));
+                throw UserException.usage(
+                        SiteError.UNKNOWN_LOST_SERVER.with(node),
+                        Suggestion.of("give --lost one of these: %s", Suggestion.list(nodes)));
             }
         }
     }
@@ -90,7 +92,7 @@ public final class QuorumRecoveryPlanner {
     private void requireNoOtherRecovery(List<MemberReport> reports) {
         List<RecoveryEntry.Started> open = OpenRecovery.all(cluster.context()).stream()
                 .filter(started ->
-                        reports.stream().anyMatch(report -> started.id().equals(report.taken())))
+                        reports.stream().anyMatch(report -> started.id().equals(report.reservedBy())))
                 .toList();
         if (!open.isEmpty()) {
             throw OpenRecovery.refusal(open);

@@ -77,9 +77,9 @@ public final class HostStatusCollector implements AutoCloseable {
      * The answers of systemd.
      *
      * @param surveys the state of each unit, in the order of the hosts
-     * @param closed for each host that could not be queried, the reason
+     * @param failures for each host that could not be queried, the reason
      */
-    public record Units(Map<HostUnit, HostSurvey> surveys, Map<String, String> closed) {}
+    public record Units(Map<HostUnit, HostSurvey> surveys, Map<String, String> failures) {}
 
     public HostStatusCollector(SiteContext context, SiteEntry entry) {
         this.context = context;
@@ -118,7 +118,7 @@ public final class HostStatusCollector implements AutoCloseable {
      */
     public HostsStatus inspect(Duration deadline) throws InterruptedException {
         Units units = units();
-        List<String> unseen = new ArrayList<>(units.closed().values());
+        List<String> unseen = new ArrayList<>(units.failures().values());
         if (access == null) {
             unseen.add("systemd status of the hosts: no SSH access is configured (--ssh of muster site add)");
         }
@@ -191,9 +191,10 @@ public final class HostStatusCollector implements AutoCloseable {
         } catch (ExecutionException e) {
             switch (Objects.requireNonNull(e.getCause())) {
                 case UserException operator ->
-                    units.closed().put(hostUnit.host(), operator.getMessage() + SiteSnapshot.NEXT + operator.remedy());
+                    units.failures()
+                            .put(hostUnit.host(), operator.getMessage() + SiteSnapshot.NEXT + operator.remedy());
                 case ClusterException cluster ->
-                    units.closed().put(hostUnit.host(), String.valueOf(cluster.getMessage()));
+                    units.failures().put(hostUnit.host(), String.valueOf(cluster.getMessage()));
                 default -> throw new IllegalStateException("asking systemd must not fail", e.getCause());
             }
         }

@@ -86,6 +86,8 @@ class RecoverableSiteTest {
 
     @Test
     void plan_rebuildsFromTheServerWithDataAndLeavesOutLostServers() throws Exception {
+        // The recovery's own survey has an argument, too.
+        facts.merge("n1", "wal yes\nterm 4\nindex 90\nroom 1000000000\n", String::concat);
         RecoveryEntry.Started plan = new QuorumRecoveryPlanner(
                         site(), access, new QuorumRecoveryPlanner.Choices(null, List.of("n3"), null))
                 .plan();

@@ -100,11 +100,11 @@ public record ScenarioCost(
                 spread(findings, ScenarioCost::redundancy),
                 spread(findings, one -> Optional.of(TwoLeaders.nanos(one.lanes()))),
                 findings.stream()
-                        .mapToLong(one ->
-                                one.accounts().acknowledged() + one.accounts().acknowledgedLate())
+                        .mapToLong(one -> one.writeCounts().acknowledged()
+                                + one.writeCounts().acknowledgedLate())
                         .sum(),
-                findings.stream().mapToLong(one -> one.accounts().lost()).sum(),
-                findings.stream().mapToLong(one -> one.accounts().diverged()).sum(),
+                findings.stream().mapToLong(one -> one.writeCounts().lost()).sum(),
+                findings.stream().mapToLong(one -> one.writeCounts().diverged()).sum(),
                 count(findings, "holds"),
                 count(findings, "broken"));
     }
@@ -142,7 +142,7 @@ public record ScenarioCost(
     private static boolean complete(JudgedRun judged) {
         Findings findings = judged.findings();
         return findings.exit() <= LAST_JUDGED_EXIT
-                && findings.accounts().readBack()
+                && findings.writeCounts().readBack()
                 && findings.verdicts().stream()
                         .noneMatch(verdict -> FaultEffective.isNamed(verdict.check())
                                 && !verdict.verdict().equals("holds"));

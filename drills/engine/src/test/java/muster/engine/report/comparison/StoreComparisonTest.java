@@ -28,7 +28,7 @@ class StoreComparisonTest {
         assertThat(etcd.runs()).containsExactly("etcd-leader-kill/1");
         assertThat(Objects.requireNonNull(etcd.gap()).medianNanos()).isBetween(SECOND, SECOND * 6 / 5);
         assertThat(etcd.lost()).isZero();
-        assertThat(etcd.acknowledged()).isEqualTo(sample.accounts().acknowledged());
+        assertThat(etcd.acknowledged()).isEqualTo(sample.writeCounts().acknowledged());
         assertThat(etcd.linearizable()).isEqualTo(1);
         assertThat(etcd.ordered()).isNull();
     }
@@ -105,7 +105,7 @@ class StoreComparisonTest {
                         lane("p2", new Findings.RolePeriod(0, 12 * SECOND, "leader", 2))),
                 Codec.read(
                         Findings.WriteCounts.class,
-                        Codec.write(sample.accounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
+                        Codec.write(sample.writeCounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
 
         StoreComparison.Round round = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", split)))
@@ -159,11 +159,11 @@ class StoreComparisonTest {
     }
 
     private Findings exit(int exit) {
-        return changed(exit, sample.phases(), sample.lanes(), sample.accounts());
+        return changed(exit, sample.phases(), sample.lanes(), sample.writeCounts());
     }
 
     private Findings phases(List<Findings.Phase> phases) {
-        return changed(sample.exit(), phases, sample.lanes(), sample.accounts());
+        return changed(sample.exit(), phases, sample.lanes(), sample.writeCounts());
     }
 
     private Findings changed(
