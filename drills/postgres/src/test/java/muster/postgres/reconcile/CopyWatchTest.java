@@ -34,7 +34,7 @@ final class CopyWatchTest {
                     if (method.getName().equals("space")) {
                         return List.of(new DiskSpace("p1", "/data", free.getAndAdd(-EACH)));
                     }
-                    assertThat(method.getName()).isEqualTo("room");
+                    assertThat(method.getName()).isEqualTo("copySpace");
                     if (!running) {
                         throw new ClusterException(FakeError.FAILED.with("the server does not run"));
                     }
