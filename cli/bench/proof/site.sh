@@ -23,6 +23,16 @@ print_usage() {
     exit 64
 }
 
+# add_site: fails, and leaves no site, unless the cluster answers and is healthy. The file "added" has the site or the reason.
+add_site() {
+    "$muster" site add drilled --kubeconfig "$kubeconfig" --context "$context" --ssh "$ssh" >"$folder/added" 2>&1 || return 1
+    "$muster" status --site drilled >"$folder/status" 2>&1
+    case $? in 0 | 2) return 0 ;; esac
+    mv "$folder/status" "$folder/added"
+    "$muster" site remove drilled 2>/dev/null
+    return 1
+}
+
 # begin_site NAME: prepares a temporary directory and the site; NAME is the script's.
 begin_site() {
     muster=${MUSTER:-$here/../../muster}
@@ -31,7 +41,12 @@ begin_site() {
     trap 'exit 143' TERM
     trap 'exit 130' INT
     export MUSTER_STATE_HOME="$folder/state"
-    "$muster" site add drilled --kubeconfig "$kubeconfig" --context "$context" --ssh "$ssh" >"$folder/added" 2>&1 || { cat "$folder/added" && exit 3; }
+    # A server that an earlier test has isolated may lose its leases after the recovery. K3s then exits, and systemd starts it again.
+    give_up=$(($(date +%s) + 120))
+    until add_site; do
+        [ "$(date +%s)" -lt "$give_up" ] || { cat "$folder/added" && exit 3; }
+        sleep 2
+    done
     nodes=$(sed -n 's/^ *\([^ ]*\)  *server .*/\1/p' "$folder/added")
     [ -n "$nodes" ] || { cat "$folder/added" && exit 3; }
 }
