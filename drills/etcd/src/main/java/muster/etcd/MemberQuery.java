@@ -61,7 +61,7 @@ final class MemberQuery implements AutoCloseable {
     private final MetricsClient pages;
     private final ConnectionErrors errors;
 
-    /** Not gRPC's shared event loop, which outlives its channels: the JVM waits 300 ms at its exit for a thread that is in a system call. */
+    /** Not gRPC's shared event loop, on which a status query would wait behind the calls of the load. */
     private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("etcd-status", true), NioIoHandler.newFactory());
 
