@@ -1,6 +1,7 @@
 package muster.cli.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -286,7 +287,7 @@ public final class ReconcileCommand extends MusterCommand {
             }
             int exit = exit(verification, lost);
             return exit == Exit.OK && journal.untried() ? Exit.UNDECIDED : exit;
-        } catch (CodedException e) {
+        } catch (CodedException | UncheckedIOException e) {
             if (journal.done(ReconcileStep.SALVAGE).isEmpty()) {
                 giveUp(journal, e);
                 throw e instanceof UserException refusal && !refusal.usage() && !refusal.signalled()
@@ -294,9 +295,7 @@ public final class ReconcileCommand extends MusterCommand {
                         : e;
             }
             throw UserException.unrecovered(
-                    CliError.RECONCILIATION_INCOMPLETE.with(journal.begun().loser(), e.getMessage()),
-                    next(servers, e),
-                    e);
+                    CliError.RECONCILIATION_INCOMPLETE.with(journal.begun().loser(), e), next(servers, e), e);
         }
     }
 
@@ -346,7 +345,7 @@ public final class ReconcileCommand extends MusterCommand {
     }
 
     private void println(String sentence) {
-        Paragraph.wrap(sentence, Paragraph.COLUMNS).forEach(line -> notice(line));
+        Paragraph.wrap(sentence, Paragraph.COLUMNS).forEach(this::notice);
     }
 
     private Optional<SplitBrainReport> compare(SplitBrain splitBrain) throws InterruptedException {

@@ -1,5 +1,6 @@
 package muster.cli.command;
 
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,9 +164,9 @@ public final class RecoverEtcdCommand extends MusterCommand {
                             recoveryResult,
                             context().shorten(journal.folder().resolve(EtcdRecovery.LOST))));
             return Exit.OK;
-        } catch (CodedException e) {
+        } catch (CodedException | UncheckedIOException e) {
             throw UserException.unrecovered(
-                    CliError.RECOVERY_INCOMPLETE.with(journal.begun().site(), e.getMessage()),
+                    CliError.RECOVERY_INCOMPLETE.with(journal.begun().site(), e),
                     Suggestion.of("fix that, then: %s", OpenRecovery.command(journal.begun())),
                     e);
         }

@@ -31,6 +31,7 @@ import muster.engine.run.RunRequest;
 import muster.engine.run.Runner;
 import muster.engine.run.StatusProbe;
 import muster.sites.OpenCluster;
+import muster.sites.recovery.OpenFaults;
 import muster.telemetry.timeline.ServerLogs;
 import muster.telemetry.trace.TraceCollector;
 
@@ -135,6 +136,8 @@ public final class DrillCommandRunner {
             RunFiles.write(report, folder);
             return report.findings();
         } catch (IOException e) {
+            // An open fault matters more than the missing report.
+            OpenFaults.requireNone(context.state());
             throw new UncheckedIOException(e);
         }
     }
