@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import muster.catalog.DrillFolder;
 import muster.cli.screen.LiveLine;
+import muster.cli.screen.Paragraph;
 import muster.engine.history.Passwords;
 import muster.engine.history.StateFolder;
 import muster.lab.MachineNetwork;
@@ -70,12 +71,7 @@ public record CliContext(
 
     /** Starts a line of progress on standard error. The caller closes it. */
     public LiveLine liveLine() {
-        return new LiveLine(terminal.err(), terminal.live(), columns());
-    }
-
-    /** Returns the assumed width of the terminal. */
-    public int columns() {
-        return 80;
+        return new LiveLine(terminal.err(), terminal.live(), Paragraph.COLUMNS);
     }
 
     /** Replaces the home directory in a path with {@code ~}. */

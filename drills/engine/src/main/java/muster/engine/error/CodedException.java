@@ -1,5 +1,6 @@
 package muster.engine.error;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An error that Muster expects and explains. It is shown as one line with the next command to type, without a stack trace. */
@@ -27,7 +28,7 @@ public abstract sealed class CodedException extends RuntimeException permits Use
 
     @Override
     public String getMessage() {
-        return error.text();
+        return Objects.requireNonNull(super.getMessage());
     }
 
     /** The message with its arguments. */

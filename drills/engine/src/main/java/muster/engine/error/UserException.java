@@ -124,11 +124,6 @@ public final class UserException extends CodedException {
         return exit == Exit.USAGE;
     }
 
-    /** True if a fault is not recovered (exit code 4). */
-    public boolean unrecovered() {
-        return exit == Exit.UNRECOVERED;
-    }
-
     /** Returns the same error with another remedy. */
     public UserException withRemedy(Suggestion other) {
         return new UserException(error(), other, this, exit);
