@@ -45,7 +45,7 @@ train() {
         "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$home/cli/launcher/UpdateClasses.java" "$target/muster.jar" picocli &&
             PGSSLMODE=disable "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$target/muster.jar" "$home/cli/launcher/TrainingServers.java" \
                 "$java_home/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining \
-                'status --endpoints @etcd@' 'status --servers @postgres@' drills 'runbook etcd-leader-kill' --help &&
+                'status --endpoints @etcd@' 'status --servers @postgres@ -o json' drills 'runbook etcd-leader-kill' --help &&
             "$java_home/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@"
     } >>"$log" 2>&1 </dev/null 8>&-
     rm -f "$target/muster.aot.config"

@@ -52,6 +52,8 @@ wait $! 2>/dev/null
 check "the watchdog takes down a lab whose command was killed while it entered" all 'printed "healthy after"' 'within 30 no_lab'
 
 muster lab up
+run env MUSTER_JAVA_OPTIONS='-XX:AOTMode=off -Xlog:class+load' "$muster" status
+check "a plain status does not load Jackson databind" all 'ended 0' 'printed muster.lab.LabFacts' '! printed jackson.databind'
 run sh -c 'umask 027; echo umask | "$1" lab shell m1' - "$muster"
 check "a shell of the lab has the user's umask" printed 0027
 cp "$tree/drills/catalog/etcd-follower-kill.yaml" "$scratch/own.yaml"

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.MetricScrape;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,14 +32,14 @@ class AlertsCommandTest {
         Files.copy(Path.of("..", "drills", "catalog", "etcd-leader-kill.yaml"), run.drill());
         try (ChecksummedLog journal = ChecksummedLog.open(run.journal())) {
             for (JournalEntry entry : SampleEvidence.leaderKill().journal()) {
-                journal.add(Codec.write(entry));
+                journal.add(Json.write(entry));
             }
         }
         try (ChecksummedLog metrics = ChecksummedLog.open(run.serverMetrics())) {
             for (int second = 0; second < 27; second++) {
                 boolean up = second < 5 || second > 20;
                 long at = Duration.ofSeconds(second).toNanos();
-                metrics.add(Codec.write(new MetricScrape("m2", at, at, up, Map.of(), List.of())));
+                metrics.add(Json.write(new MetricScrape("m2", at, at, up, Map.of(), List.of())));
             }
         }
         state.markLatest(run);

@@ -14,7 +14,6 @@ import java.util.Map;
 import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.Member;
@@ -23,6 +22,7 @@ import muster.engine.history.RunFacts;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.history.Timers;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +63,13 @@ class BadInputTest {
         assertThat(typed.exit()).isEqualTo(Exit.USAGE);
         assertThat(typed.err()).startsWith("Usage: muster").contains("  run  ", "muster run etcd-leader-kill");
         assertThat(typed.out()).isEmpty();
+    }
+
+    @Test
+    void helpAndVersion_areAlsoCommands() throws Exception {
+        assertThat(muster(List.of("help"))).isEqualTo(muster(List.of("--help")));
+        assertThat(muster(List.of("help", "lab", "up")).out()).startsWith("Usage: muster lab up");
+        assertThat(muster(List.of("version"))).isEqualTo(muster(List.of("--version")));
     }
 
     /** Checks both forms of an error: lines on standard error, and with {@code -o json} one object on standard output. */
@@ -254,7 +261,7 @@ class BadInputTest {
                 new Event.RunEnded());
         try (ChecksummedLog journal = ChecksummedLog.open(run.journal())) {
             for (int i = 0; i < events.size(); i++) {
-                journal.append(Codec.write(new JournalEntry(i, i * 1_000_000L, Instant.EPOCH, events.get(i))));
+                journal.append(Json.write(new JournalEntry(i, i * 1_000_000L, Instant.EPOCH, events.get(i))));
             }
         }
         return run;

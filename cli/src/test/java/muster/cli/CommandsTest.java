@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandsTest {
 
-    private static CliContext context(String... arguments) {
+    static CliContext context(String... arguments) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         Terminal terminal = new Terminal(nowhere, nowhere, new Style(false), new Style(false), false, false);
         return new CliContext(

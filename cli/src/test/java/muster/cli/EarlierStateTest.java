@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.check.FaultEffective;
 import muster.engine.fault.Ledger;
-import muster.engine.history.Codec;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class EarlierStateTest {
     }
 
     private Findings findings(String run) throws IOException {
-        return Codec.read(
+        return Json.read(
                 Findings.class,
                 Files.readString(state.resolve("runs").resolve(run).resolve("report.json")));
     }

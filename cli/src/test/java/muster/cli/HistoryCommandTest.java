@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.error.Exit;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class HistoryCommandTest {
         for (int run = 1; run <= 7; run++) {
             RunFolder recorded = new StateFolder(folder).begin("etcd-leader-kill/" + run);
             Files.writeString(
-                    recorded.report("json"), Codec.write(SampleEvidence.report().findings()));
+                    recorded.report("json"), Json.write(SampleEvidence.report().findings()));
         }
         new StateFolder(folder).begin("etcd-leader-kill/8");
     }

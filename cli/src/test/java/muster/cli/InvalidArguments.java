@@ -18,17 +18,54 @@ final class InvalidArguments {
                         "muster drills"),
                 Arguments.of(List.of("run", "./no-such.yaml"), 64, "there is no such file", "muster drills"),
                 Arguments.of(List.of("plan", "nothing-like-it"), 64, "no drill is called", "muster drills"),
-                Arguments.of(List.of("statsu"), 64, "did you mean status or", "muster --help"),
+                Arguments.of(
+                        List.of("statsu"), 64, "there is no command statsu; did you mean status?", "muster status"),
+                Arguments.of(List.of("xyzzy"), 64, "there is no command xyzzy", "muster --help"),
+                Arguments.of(List.of("lab", "dwn"), 64, "no command lab dwn; did you mean down?", "muster lab down"),
+                Arguments.of(List.of("stat"), 64, "did you mean status?", "muster status"),
+                Arguments.of(
+                        List.of("run", "x", "--sit=prod"),
+                        64,
+                        "has no option --sit; did you mean --site?",
+                        "muster run x --site=prod"),
+                Arguments.of(
+                        List.of("run", "x", "--dry-run"),
+                        64,
+                        "muster run has no option --dry-run",
+                        "muster run --help"),
+                Arguments.of(List.of("run", "x", "y"), 64, "does not expect the argument y", "muster run --help"),
+                Arguments.of(
+                        List.of("run", "x", "--site", "a", "--site", "b"),
+                        64,
+                        "--site is given more than once",
+                        "muster run --help"),
+                Arguments.of(List.of("run", "x", "--site", "--keep"), 64, "--site needs NAME", "muster run --help"),
+                Arguments.of(
+                        List.of("compare", "postgre", "etcd"),
+                        64,
+                        "STORE: postgre is not one of etcd, postgres",
+                        "muster compare postgres etcd"),
+                Arguments.of(
+                        List.of("site", "show"), 64, "muster site show needs NAME: Site name.", "muster site list"),
+                Arguments.of(
+                        List.of("adr", "check", "--out", "/none"),
+                        64,
+                        "--out: /none is not a folder",
+                        "muster adr check"),
                 Arguments.of(
                         List.of("rn", "etcd-leader-kill"),
                         64,
-                        "muster has no command rn; did you mean run?",
+                        "there is no command rn; did you mean run?",
                         "muster run etcd-leader-kill"),
                 Arguments.of(List.of("rn", "rn"), 64, "did you mean run?", "muster run rn"),
-                Arguments.of(List.of("status", "--wacth"), 64, "--wacth", "muster status --help"),
+                Arguments.of(List.of("status", "--wacth"), 64, "has no option --wacth", "muster status --watch"),
                 Arguments.of(List.of("status", "--serve-metrics", "9464"), 64, "--watch", "muster status --watch"),
-                Arguments.of(List.of("run"), 64, "DRILL", "muster run --help"),
-                Arguments.of(List.of("run", "etcd-leader-kill", "--timers", "slow"), 64, "slow", "muster run --help"),
+                Arguments.of(List.of("run"), 64, "muster run needs DRILL: Drill name, or path", "muster drills"),
+                Arguments.of(
+                        List.of("run", "etcd-leader-kill", "--timers", "slow"),
+                        64,
+                        "--timers: slow is not one of stock, k3s",
+                        "muster run --help"),
                 Arguments.of(List.of("lab", "up", "--etcd", "4"), 64, "4", "muster"),
                 Arguments.of(
                         List.of("lab", "up", "--k3s", "2"),
@@ -39,7 +76,7 @@ final class InvalidArguments {
                         List.of("lab", "up", "--k3s", "3", "--etcd", "3"),
                         64,
                         "cannot be combined with --k3s",
-                        "remove them"),
+                        "muster lab up --k3s 3"),
                 Arguments.of(
                         List.of("lab", "up", "--k3s-program", "/none"),
                         64,
@@ -60,7 +97,11 @@ final class InvalidArguments {
                         3,
                         "--k3s-images: there is no folder /none",
                         "use the folder with K3s's image archive"),
-                Arguments.of(List.of("lab", "up", "--etcd", "many"), 64, "many", "muster lab up --help"),
+                Arguments.of(
+                        List.of("lab", "up", "--etcd", "many"),
+                        64,
+                        "--etcd: many is not a whole number",
+                        "muster lab up --help"),
                 Arguments.of(
                         List.of("lab", "up", "--disk-limit", "much"),
                         64,
@@ -80,8 +121,8 @@ final class InvalidArguments {
                 Arguments.of(
                         List.of("report", "--otlp", "localhost:4318"),
                         64,
-                        "--otlp: invalid address localhost:4318; expected an address such as http://127.0.0.1:4318",
-                        "muster run --help"),
+                        "--otlp: invalid address localhost:4318; expected http://host:port",
+                        "use an address such as --otlp http://127.0.0.1:4318"),
                 Arguments.of(
                         List.of("runs", "show", "never-run"), 64, "there is no run yet", "muster run etcd-leader-kill"),
                 Arguments.of(List.of("status"), 3, "no lab is up", "muster lab up"),
@@ -122,7 +163,7 @@ final class InvalidArguments {
                         List.of("run", "etcd-leader-kill", "--site", "prod", "--timers", "k3s"),
                         64,
                         "--clocks cannot be combined with --site",
-                        "remove them"),
+                        "muster run etcd-leader-kill --site prod"),
                 Arguments.of(
                         List.of("plan", "etcd-leader-kill", "--site", "prod"),
                         3,

@@ -32,6 +32,12 @@ class LocaleTest {
     }
 
     @Test
+    void withoutUtf8_fileNameWithAccentNamesTheLocale() throws Exception {
+        assertThat(printed("C", "log", "--out", "é"))
+                .contains("--out: this file name needs", "next: export LC_ALL=C.UTF-8");
+    }
+
+    @Test
     void withUtf8_symbolsArePrinted() throws Exception {
         assertThat(printed("C.UTF-8", "report", RecordedState.ETCD_RUN)).contains("for 0.9–2.1 s");
     }

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class ShareCommandTest {
         Files.copy(Path.of("..", "drills", "catalog", "etcd-leader-kill.yaml"), run.drill());
         try (ChecksummedLog journal = ChecksummedLog.open(run.journal())) {
             for (JournalEntry entry : SampleEvidence.leaderKill().journal()) {
-                journal.add(Codec.write(entry));
+                journal.add(Json.write(entry));
             }
         }
     }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.engine.history.FormatVersion;
-import muster.engine.history.StoredNames;
+import muster.engine.json.FormatVersion;
+import muster.engine.json.StoredNames;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +71,8 @@ class StoredFormatsTest {
         Pattern reading = Pattern.compile("\\b(?:read|lines|StepLog\\.\\w+)\\(\\s*(?:[\\w()]+,\\s*)?(\\w+)\\.class");
         List<String> listed = FILES.values().stream()
                 .map(name -> name.replaceAll(".*[.$]", ""))
+                // It has a parser of its own.
+                .filter(name -> !name.equals("LabFacts"))
                 .toList();
         StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(Path.of(".."))) {

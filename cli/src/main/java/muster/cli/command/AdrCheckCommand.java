@@ -1,8 +1,10 @@
 package muster.cli.command;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.run.ReportFile;
@@ -11,7 +13,8 @@ import muster.cli.screen.Paragraph;
 import muster.engine.check.Quantities;
 import muster.engine.command.ForeignText;
 import muster.engine.error.Exit;
-import muster.engine.history.Codec;
+import muster.engine.error.UserException;
+import muster.engine.json.Json;
 import muster.pages.decision.AdrCheck;
 import muster.pages.decision.AdrCheck.Problem;
 import muster.pages.decision.AdrFolder;
@@ -43,10 +46,15 @@ public final class AdrCheckCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (out != null && !Files.isDirectory(out)) {
+            throw UserException.usage(
+                    CliError.NO_SUCH_DIRECTORY.with("--out", out),
+                    context().typed().without("--out").suggestion());
+        }
         AdrFolder folder = AdrCommand.folder(context(), out);
         List<Problem> problems = new AdrCheck(folder, ReportFile.all(state()), new RunDecisions(context())::of).run();
         if (format.json()) {
-            stdout().println(Codec.writeIndented(problems));
+            stdout().println(Json.writeIndented(problems));
         } else if (problems.isEmpty()) {
             stdout().println("%s checked, no problem found."
                     .formatted(Quantities.count(folder.records().size(), "record")));

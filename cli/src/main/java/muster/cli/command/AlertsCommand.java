@@ -18,11 +18,11 @@ import muster.cli.screen.AlertsScreen;
 import muster.cli.screen.LiveLine;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.Folders;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Report;
 import muster.telemetry.alerts.AlertFinding;
 import muster.telemetry.alerts.AlertReplay;
@@ -112,7 +112,7 @@ public final class AlertsCommand extends MusterCommand {
 
     private void print(Evidence evidence, PrometheusIntervals intervals, List<AlertFinding> findings) {
         if (format.json()) {
-            stdout().println(Codec.writeIndented(findings));
+            stdout().println(Json.writeIndented(findings));
             return;
         }
         Duration fault = Duration.ofNanos(
@@ -126,11 +126,12 @@ public final class AlertsCommand extends MusterCommand {
                 interval("--scrape-interval", scrape), interval("--evaluation-interval", evaluation));
     }
 
-    private static Duration interval(String flag, String text) {
+    private Duration interval(String flag, String text) {
         return DurationFormat.parse(text)
                 .filter(length -> !length.isZero())
-                .orElseThrow(
-                        () -> UserException.usage(CliError.INVALID_DURATION.with(flag, text), "muster alerts --help"));
+                .orElseThrow(() -> UserException.usage(
+                        CliError.INVALID_DURATION.with(flag, text),
+                        context().typed().with(flag, "15s").suggestion()));
     }
 
     private List<Path> ownRules() throws IOException {

@@ -10,7 +10,7 @@ import muster.cli.screen.DoctorScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.kubernetes.doctor.SiteFinding;
 import muster.lab.LabSite;
 import muster.lab.Requirement;
@@ -75,7 +75,7 @@ public final class DoctorCommand extends MusterCommand {
         }
         boolean well = findings.stream().allMatch(Finding::met);
         if (format.json()) {
-            stdout().println(Codec.writeIndented(findings));
+            stdout().println(Json.writeIndented(findings));
             return well ? Exit.OK : Exit.COULD_NOT_START;
         }
         findings.forEach(finding -> print(terminal(), finding));

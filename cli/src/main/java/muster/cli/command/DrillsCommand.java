@@ -52,7 +52,7 @@ public final class DrillsCommand extends MusterCommand {
     @Command(name = "show", description = "Show the steps, checks and runbook of one drill.")
     public static final class Show extends MusterCommand {
 
-        @Parameters(paramLabel = "DRILL", description = "Drill name, or path to a drill file.")
+        @Parameters(paramLabel = "DRILL", description = "Drill name (see: muster drills), or path to a drill file.")
         private String name = "";
 
         @Mixin

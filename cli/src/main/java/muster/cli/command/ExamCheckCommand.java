@@ -13,8 +13,8 @@ import muster.engine.error.UserException;
 import muster.engine.exam.ExamRecord;
 import muster.engine.exam.Grade;
 import muster.engine.exam.Grader;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.telemetry.timeline.ServerLogs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class ExamCheckCommand extends MusterCommand {
 
     private static ExamRecord read(Path result) {
         try {
-            return Codec.read(ExamRecord.class, Files.readString(result));
+            return Json.read(ExamRecord.class, Files.readString(result));
         } catch (IOException e) {
             throw UserException.usage(CliError.EXAM_UNREADABLE.with(result), Suggestion.of("ls -l %s", result));
         } catch (IllegalArgumentException e) {

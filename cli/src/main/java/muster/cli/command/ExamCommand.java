@@ -14,7 +14,7 @@ import muster.cli.run.LabSession;
 import muster.cli.screen.ExamScreen;
 import muster.engine.error.UserException;
 import muster.engine.exam.ExamRecord;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.ExamPages;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,7 +85,7 @@ public final class ExamCommand extends MusterCommand {
         try {
             Path page = ExamPages.write(exam, state().exams());
             if (format.json()) {
-                stdout().println(Codec.writeIndented(exam));
+                stdout().println(Json.writeIndented(exam));
             } else {
                 stdout().print(new ExamScreen(terminal().outStyle()).result(exam));
                 stdout().println("\n  result  " + context().shorten(page));

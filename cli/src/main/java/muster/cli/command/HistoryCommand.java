@@ -9,7 +9,7 @@ import muster.cli.flags.OutputFlags;
 import muster.cli.screen.HistoryScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.history.ErrorBudget;
 import muster.pages.history.HistoryFiles;
 import muster.pages.history.HistoryPage;
@@ -73,7 +73,7 @@ public final class HistoryCommand extends MusterCommand {
         String page = history.isEmpty() ? "" : context().shorten(HistoryPage.write(history, state()));
         stdout().print(
                         data
-                                ? Codec.writeIndented(history) + "\n"
+                                ? Json.writeIndented(history) + "\n"
                                 : new HistoryScreen(terminal().outStyle()).show(history, page));
         return Exit.OK;
     }

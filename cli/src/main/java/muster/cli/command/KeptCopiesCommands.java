@@ -8,11 +8,10 @@ import muster.cli.context.TerminalPrompt;
 import muster.cli.flags.OutputFlags;
 import muster.cli.screen.Paragraph;
 import muster.cli.screen.TextTable;
-import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.history.ByteSize;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.sites.recovery.KeptCopies;
 import muster.sites.recovery.KeptCopies.KeptCopy;
 import muster.sites.recovery.ReconciledServers;
@@ -30,10 +29,7 @@ public final class KeptCopiesCommands {
     /** The flags that select a copy. */
     static final class CopyFlags {
 
-        @Parameters(
-                paramLabel = "COPY",
-                index = "0",
-                description = "Name of the copy, as muster reconcile list shows it.")
+        @Parameters(paramLabel = "COPY", index = "0", description = "Name of the copy (see: muster reconcile list).")
         private String name = "";
 
         @Option(
@@ -69,7 +65,7 @@ public final class KeptCopiesCommands {
             try (ReconciledServers servers = open(false)) {
                 KeptCopies.Listing listing = new KeptCopies(servers).list();
                 if (format.json()) {
-                    stdout().println(Codec.writeIndented(listing));
+                    stdout().println(Json.writeIndented(listing));
                 } else {
                     print(listing);
                 }
@@ -151,7 +147,7 @@ public final class KeptCopiesCommands {
                 if (!found.name().equals(typed)) {
                     throw UserException.usage(
                             CliError.DELETION_NOT_CONFIRMED.with(found.name(), found.server()),
-                            Suggestion.of("add --confirm %s", found.name()));
+                            context().typed().with("--confirm", found.name()).suggestion());
                 }
                 copies.delete(found);
                 notice("Deleted the copy %s of %s.".formatted(found.name(), found.server()));

@@ -92,7 +92,7 @@ public final class LabCommand extends MusterCommand {
         @Override
         public Integer call() throws InterruptedException {
             if (k3s.given()) {
-                flags.refuseWith("--k3s");
+                flags.refuseWith("--k3s", context().typed());
             }
             Optional<K3sLabSpec> spec = k3s.spec();
             if (spec.isPresent()) {
@@ -176,7 +176,7 @@ public final class LabCommand extends MusterCommand {
     @Command(name = "logs", description = "Print the log of a member.")
     public static final class Logs extends MusterCommand {
 
-        @Parameters(paramLabel = "MEMBER", description = "Member, such as m1 or p1; in a K3s lab, n1.")
+        @Parameters(paramLabel = "MEMBER", description = "Member, such as m1, p1 or n1 (see: muster lab status).")
         private String member = "";
 
         @Option(
@@ -209,7 +209,7 @@ public final class LabCommand extends MusterCommand {
     @Command(name = "shell", description = "Open a shell on a member's node, with etcdctl or psql configured.")
     public static final class OpenShell extends MusterCommand {
 
-        @Parameters(paramLabel = "MEMBER", description = "Member, such as m1 or p1; in a K3s lab, n1.")
+        @Parameters(paramLabel = "MEMBER", description = "Member, such as m1, p1 or n1 (see: muster lab status).")
         private String member = "";
 
         @Override

@@ -92,11 +92,11 @@ public final class ObserveCommand extends MusterCommand {
                 new DrillCommandRunner(context(), format.json(), new BlastRadiusConfirmation(context(), null), metrics);
         String text = "# observed for " + length + "\n";
         if (site != null) {
-            lab.refuseWith("--site");
+            lab.refuseWith("--site", context().typed());
             return new SiteSession(context(), site, pods.set())
                     .inside(drill, cluster -> drillRunner.record(drill, text, cluster));
         }
-        pods.refuseWithoutSite();
+        pods.refuseWithoutSite(context().typed());
         return new LabSession(context(), keep)
                 .forDrill(drill, lab, cluster -> drillRunner.record(drill, text, cluster));
     }

@@ -35,7 +35,7 @@ public final class PlanCommand extends MusterCommand {
 
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
-    @Parameters(paramLabel = "DRILL", description = "Drill name, or path to a drill file.")
+    @Parameters(paramLabel = "DRILL", description = "Drill name (see: muster drills), or path to a drill file.")
     private String drill = "";
 
     @Mixin
@@ -54,7 +54,7 @@ public final class PlanCommand extends MusterCommand {
         }
         Drill script = context().drills().find(drill).drill();
         if (!site.given()) {
-            pods.refuseWithoutSite();
+            pods.refuseWithoutSite(context().typed());
             SiteDrills.requireLab("plan", script);
         }
         try (OpenCluster cluster =

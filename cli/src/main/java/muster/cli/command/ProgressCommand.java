@@ -14,7 +14,7 @@ import muster.cli.flags.OutputFlags;
 import muster.cli.screen.TextTable;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.history.HistoryFiles;
 import muster.pages.progress.ManualTicks;
 import muster.pages.progress.StudyItem;
@@ -63,14 +63,14 @@ public final class ProgressCommand extends MusterCommand {
         List<Path> folders = new ArrayList<>(List.of(state().logs(), state().decisions(), state().runbooks()));
         for (Path folder : notes) {
             if (!Files.isDirectory(folder)) {
-                throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with(folder), "muster progress");
+                throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with("--notes", folder), "muster progress");
             }
             folders.add(folder);
         }
         StudyProgress progress =
                 StudyProgress.of(HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders), ticks().items());
         if (format.json()) {
-            stdout().println(Codec.writeIndented(progress));
+            stdout().println(Json.writeIndented(progress));
         } else {
             show(terminal(), progress);
         }

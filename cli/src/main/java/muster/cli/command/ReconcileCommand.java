@@ -20,8 +20,8 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.CodedException;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.run.StateLock;
 import muster.postgres.RunAcknowledgements;
 import muster.postgres.reconcile.AcknowledgementLookup;
@@ -341,7 +341,7 @@ public final class ReconcileCommand extends MusterCommand {
     }
 
     private void print(JsonOutput output) {
-        stdout().println(Codec.writeIndented(output));
+        stdout().println(Json.writeIndented(output));
     }
 
     private void println(String sentence) {

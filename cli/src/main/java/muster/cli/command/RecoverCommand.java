@@ -1,6 +1,7 @@
 package muster.cli.command;
 
-import picocli.CommandLine;
+import muster.cli.context.CliError;
+import muster.engine.error.UserException;
 import picocli.CommandLine.Command;
 
 /** {@code muster recover …}. */
@@ -8,12 +9,14 @@ import picocli.CommandLine.Command;
         name = "recover",
         description = "Recover an etcd cluster that has lost quorum.",
         subcommands = RecoverEtcdCommand.class,
-        synopsisSubcommandLabel = "COMMAND")
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {"", "  muster recover etcd --site home --dry-run"})
 public final class RecoverCommand extends MusterCommand {
 
     @Override
     public Integer call() {
 
-        throw new CommandLine.ParameterException(spec().commandLine(), "missing subcommand: muster recover etcd");
+        throw UserException.usage(
+                CliError.ARGUMENT_MISSING.with("muster recover", "a command", "etcd"), "muster recover etcd --help");
     }
 }

@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RehearseCommand extends MusterCommand {
 
-    @Parameters(paramLabel = "DRILL", description = "Name of an etcd or PostgreSQL drill.")
+    @Parameters(paramLabel = "DRILL", description = "Name of an etcd or PostgreSQL drill (see: muster drills).")
     private String name = "";
 
     @Option(names = "--unattended", description = "Run the read-only commands without prompts.")

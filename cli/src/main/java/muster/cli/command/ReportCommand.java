@@ -15,9 +15,9 @@ import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.CheckFigures;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.telemetry.trace.TraceCollector;
@@ -70,7 +70,7 @@ public final class ReportCommand extends MusterCommand {
 
     private void print(Findings findings, RunFolder run) {
         if (format.json()) {
-            stdout().println(Codec.writeIndented(findings));
+            stdout().println(Json.writeIndented(findings));
             return;
         }
         if (explain.isEmpty()) {

@@ -74,11 +74,11 @@ public final class RunCommand extends MusterCommand {
         DrillCommandRunner drillRunner = new DrillCommandRunner(
                 context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics);
         if (site != null) {
-            lab.refuseWith("--site");
+            lab.refuseWith("--site", context().typed());
             return new SiteSession(context(), site, pods.set())
                     .inside(sourced.drill(), cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
         }
-        pods.refuseWithoutSite();
+        pods.refuseWithoutSite(context().typed());
         SiteDrills.requireLab("run", sourced.drill());
         Preflight.require(sites());
         return new LabSession(context(), keep)

@@ -19,7 +19,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookCheck.Problem;
 import muster.pages.runbook.RunbookFile;
@@ -76,7 +76,7 @@ public final class RunbookCheckCommand extends MusterCommand {
             }
         }
         if (format.json()) {
-            stdout().println(Codec.writeIndented(found));
+            stdout().println(Json.writeIndented(found));
         } else {
             found.forEach(each -> stdout().println("%s:%d: %s%n  next: %s"
                     .formatted(

@@ -37,7 +37,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class RunbookCommand extends MusterCommand {
 
-    @Parameters(paramLabel = "DRILL", arity = "0..1", description = "Drill name, or path to a drill file.")
+    @Parameters(
+            paramLabel = "DRILL",
+            arity = "0..1",
+            description = "Drill name (see: muster drills), or path to a drill file.")
     private @Nullable String name;
 
     @Option(names = "--site", paramLabel = "NAME", description = "Write the page for this site: lab or your own.")
@@ -55,7 +58,9 @@ public final class RunbookCommand extends MusterCommand {
     @Override
     public Integer call() throws IOException {
         if (site != null && kind != null) {
-            throw UserException.usage(CliError.SITE_WITH_FOR.with(), "leave out --for");
+            throw UserException.usage(
+                    CliError.SITE_WITH_FOR.with(),
+                    context().typed().without("--for").suggestion());
         }
         if (name != null) {
             Drill drill = context().drills().find(name).drill();

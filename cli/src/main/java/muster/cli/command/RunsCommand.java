@@ -13,8 +13,8 @@ import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,7 +89,7 @@ public final class RunsCommand extends MusterCommand {
         List<Summary> summaries =
                 context.state().all().stream().map(run -> summary(context, run)).toList();
         if (format.json()) {
-            terminal.out().println(Codec.writeIndented(summaries));
+            terminal.out().println(Json.writeIndented(summaries));
             return Exit.OK;
         }
         if (summaries.isEmpty()) {

@@ -69,7 +69,16 @@ public final class SiteCommand extends MusterCommand {
     }
 
     /** {@code muster site add NAME}. */
-    @Command(name = "add", description = "Add a cluster as a site. Does not change the cluster.")
+    @Command(
+            name = "add",
+            description = "Add a cluster as a site. Does not change the cluster.",
+            footer = {
+                "",
+                "  muster site add prod --kubeconfig ~/.kube/config --context prod \\",
+                "      --ssh ~/.ssh/config",
+                "  muster site add old --etcd http://e1:2379,http://e2:2379,http://e3:2379 \\",
+                "      --postgres postgresql://db1/app,postgresql://db2/app --ssh ~/.ssh/config"
+            })
     public static final class Add extends MusterCommand {
 
         @Parameters(paramLabel = "NAME", description = "New site name, such as prod.")
@@ -108,7 +117,7 @@ public final class SiteCommand extends MusterCommand {
                 throw UserException.usage(
                         CliError.SITE_EXISTS.with(name), Suggestion.of("muster site remove %s", name));
             }
-            SiteFlags.requireOneAccess(ssh, agent);
+            SiteFlags.requireOneAccess(ssh, agent, context().typed());
             @Nullable
             Path configuration = ssh == null ? null : ssh.toAbsolutePath().normalize();
             AddedSite added = hosts.given() ? addHosts(configuration) : addK3s(configuration);
@@ -153,7 +162,7 @@ public final class SiteCommand extends MusterCommand {
     @Command(name = "show", description = "Show the address, nodes and allowed faults of a site.")
     public static final class Show extends MusterCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Site name.")
+        @Parameters(paramLabel = "NAME", description = "Site name (see: muster site list).")
         private String name = "";
 
         @Mixin
@@ -169,7 +178,7 @@ public final class SiteCommand extends MusterCommand {
     @Command(name = "remove", description = "Remove a site from Muster. Does not change the cluster.")
     public static final class Remove extends MusterCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Site name.")
+        @Parameters(paramLabel = "NAME", description = "Site name (see: muster site list).")
         private String name = "";
 
         @Option(names = "--gone", description = "Discard open faults too: the servers no longer exist.")
@@ -191,10 +200,17 @@ public final class SiteCommand extends MusterCommand {
     }
 
     /** {@code muster site allow NAME}. */
-    @Command(name = "allow", description = "Allow drills on a site. Replaces earlier limits.")
+    @Command(
+            name = "allow",
+            description = "Allow drills on a site. Replaces earlier limits.",
+            footer = {
+                "",
+                "  muster site allow prod",
+                "  muster site allow prod --nodes n2,n3 --faults kill,stop --hours 09:00-17:00"
+            })
     public static final class Allow extends MusterCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Site name.")
+        @Parameters(paramLabel = "NAME", description = "Site name (see: muster site list).")
         private String name = "";
 
         @Option(
@@ -252,7 +268,8 @@ public final class SiteCommand extends MusterCommand {
         private void requireHours() {
             if (hours != null && !SiteFaultPolicy.isTimeRange(hours)) {
                 throw UserException.usage(
-                        CliError.INVALID_HOURS.with(hours), "use a range such as --hours 09:00-17:00");
+                        CliError.INVALID_HOURS.with(hours),
+                        context().typed().with("--hours", "09:00-17:00").suggestion());
             }
         }
     }
@@ -261,7 +278,7 @@ public final class SiteCommand extends MusterCommand {
     @Command(name = "deny", description = "Forbid all drills on a site.")
     public static final class Deny extends MusterCommand {
 
-        @Parameters(paramLabel = "NAME", description = "Site name.")
+        @Parameters(paramLabel = "NAME", description = "Site name (see: muster site list).")
         private String name = "";
 
         @Mixin

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SiteShellCommand extends MusterCommand {
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Site name.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Site name (see: muster site list).")
     private String name = "";
 
     @Parameters(index = "1", paramLabel = "SERVER", description = "Node or pod, such as n1 or postgres-0.")

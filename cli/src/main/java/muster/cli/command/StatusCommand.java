@@ -112,7 +112,9 @@ public final class StatusCommand extends MusterCommand {
             return siteSources();
         }
         if (credentialsFor != null) {
-            throw UserException.usage(CliError.STATEFULSET_NEEDS_SITE.with(), "add --site NAME");
+            throw UserException.usage(
+                    CliError.STATEFULSET_NEEDS_SITE.with(),
+                    context().typed().with("--site", "NAME").suggestion());
         }
         if (members) {
             return List.of(StatusSource.addresses(
@@ -129,7 +131,9 @@ public final class StatusCommand extends MusterCommand {
     private List<StatusSource> siteSources() {
         List<SiteFlags> selected = site.each();
         if (selected.size() > 1 && credentialsFor != null) {
-            throw UserException.usage(CliError.STATEFULSET_NEEDS_ONE_SITE.with(), "remove the other sites");
+            throw UserException.usage(
+                    CliError.STATEFULSET_NEEDS_ONE_SITE.with(),
+                    context().typed().with("--site", site.first()).suggestion());
         }
         List<StatusSource> sources = new ArrayList<>();
         boolean complete = false;

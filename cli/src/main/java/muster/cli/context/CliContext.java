@@ -3,6 +3,7 @@ package muster.cli.context;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import muster.catalog.DrillFolder;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
@@ -22,6 +23,16 @@ import muster.sites.SiteContext;
  */
 public record CliContext(
         StateFolder state, Path home, Terminal terminal, Map<String, String> environment, List<String> arguments) {
+
+    /** Accepts {@code help COMMAND} and {@code version}, as kubectl and etcdctl do. */
+    public CliContext {
+        if (arguments.equals(List.of("version"))) {
+            arguments = List.of("--version");
+        } else if (!arguments.isEmpty() && arguments.getFirst().equals("help")) {
+            arguments = Stream.concat(arguments.stream().skip(1), Stream.of("--help"))
+                    .toList();
+        }
+    }
 
     public static CliContext ofProcess(List<String> arguments) {
         Map<String, String> environment = System.getenv();
@@ -62,6 +73,11 @@ public record CliContext(
     /** Returns the command line without passwords, so that it can be saved. */
     public String command() {
         return Passwords.hide("muster " + String.join(" ", arguments));
+    }
+
+    /** Returns the command line, of which an error can suggest a corrected copy. */
+    public TypedArguments typed() {
+        return new TypedArguments(arguments);
     }
 
     /** Returns Muster's version. */

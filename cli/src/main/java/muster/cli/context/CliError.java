@@ -53,8 +53,7 @@ public enum CliError implements ErrorTemplate {
     INTERRUPTED("interrupted: {state}"),
     SERVER_ADDRESS_REJECTED("invalid-address", "{flag}: {address}: {reason}"),
     ENDPOINT_MALFORMED("invalid-address", "{flag}: invalid address {endpoint}: {reason}"),
-    INVALID_MONITORING_ADDRESS(
-            "invalid-address", "{flag}: invalid address {address}; expected an address such as {example}"),
+    INVALID_MONITORING_ADDRESS("invalid-address", "{flag}: invalid address {address}; expected http://host:port"),
     INVALID_ENDPOINT("invalid-address", "{flag}: invalid address {endpoint}; expected http://host:port"),
     INVALID_SERVER_ADDRESS(
             "invalid-address", "{flag}: invalid address {address}; expected postgresql://user@host:port/database"),
@@ -84,7 +83,7 @@ public enum CliError implements ErrorTemplate {
     SITE_WITHOUT_SERVERS(
             "no-servers-given",
             "a K3s cluster needs --kubeconfig and --context; plain hosts need --etcd or --postgres"),
-    NO_SUCH_DIRECTORY("--notes: {folder} is not a folder"),
+    NO_SUCH_DIRECTORY("{flag}: {folder} is not a folder"),
     NO_UNTRIED_SALVAGE("there is no untested salvage"),
     LEVEL_OUT_OF_RANGE("number-out-of-range", "--level: {value} is not between 1 and {max}"),
     MINUTES_OUT_OF_RANGE("number-out-of-range", "--minutes: {value} is not between 1 and {max}"),
@@ -130,6 +129,13 @@ public enum CliError implements ErrorTemplate {
     UNKNOWN_SITE("no site is named {site}; a cluster that has lost quorum can be recovered without a site"),
     UNKNOWN_STORE("--store: {store} is not etcd or postgres"),
     UNKNOWN_WINNER("{winner} is not one of the two primaries, {first} and {second}"),
+    UNEXPECTED_ARGUMENT("usage", "{command} does not expect the argument {argument}"),
+    UNEXPECTED_VALUE("usage", "{flag}: {value} is not {expected}"),
+    UNKNOWN_COMMAND("usage", "there is no command {command}{suggestion}"),
+    UNKNOWN_OPTION("usage", "{command} has no option {option}{suggestion}"),
+    ARGUMENT_MISSING("usage", "{command} needs {argument}: {description}"),
+    OPTION_REPEATED("usage", "{flag} is given more than once"),
+    FILE_NAME_NEEDS_UTF8("usage", "{flag}: this file name needs a UTF-8 locale"),
     USAGE("{reason}");
 
     private final String code;

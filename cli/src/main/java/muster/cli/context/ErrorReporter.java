@@ -8,22 +8,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
-import muster.catalog.shape.SpellingSuggestion;
 import muster.cli.screen.Paragraph;
-import muster.engine.command.ForeignText;
-import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.CodedException;
 import muster.engine.error.ErrorMessage;
 import muster.engine.error.Exit;
 import muster.engine.error.FileErrors;
 import muster.engine.error.UserException;
-import muster.engine.history.Passwords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -34,7 +28,7 @@ public final class ErrorReporter
     private final Terminal terminal;
     private final boolean debug;
     private final boolean json;
-    private final List<String> arguments;
+    private final TypedArguments typed;
 
     /**
      * @param terminal the output streams
@@ -43,46 +37,13 @@ public final class ErrorReporter
     public ErrorReporter(Terminal terminal, List<String> arguments) {
         this.terminal = terminal;
         this.debug = arguments.contains("--debug");
-        this.arguments = List.copyOf(arguments);
+        this.typed = new TypedArguments(arguments);
         this.json = json(arguments);
     }
 
     @Override
     public int handleParseException(CommandLine.ParameterException e, String[] arguments) {
-        String command = e.getCommandLine().getCommandSpec().qualifiedName();
-        List<String> near = List.of();
-        String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid usage");
-        String next = command + " --help";
-        if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
-            near = unmatched.getSuggestions();
-            String first = unmatched.getUnmatched().getFirst();
-            Set<String> commands = e.getCommandLine().getSubcommands().keySet();
-            if (!first.startsWith("-") && !commands.isEmpty()) {
-                message = "%s has no command %s".formatted(command, ForeignText.line(first));
-                near = near.isEmpty()
-                        ? SpellingSuggestion.to(first, commands).stream().toList()
-                        : near;
-                next = near.size() == 1 ? typed(replaced(first, near.getFirst())) : next;
-            }
-        }
-        message = Passwords.hide(message);
-        String text = near.isEmpty() ? message : message + "; did you mean " + String.join(" or ", near) + "?";
-        printError(CliError.USAGE.with(text), Passwords.hide(next), Exit.USAGE);
-        return Exit.USAGE;
-    }
-
-    /** Returns the command line with a word corrected. */
-    private List<String> replaced(String wrong, String right) {
-        List<String> words = new ArrayList<>(arguments);
-        int index = words.indexOf(wrong);
-        if (index >= 0) {
-            words.set(index, right);
-        }
-        return words;
-    }
-
-    private static String typed(List<String> arguments) {
-        return ShellCommand.of("muster").with(arguments).toString();
+        return report(new UsageErrors(e.getCommandLine().getCommandSpec(), typed).explain(e));
     }
 
     @Override
@@ -117,7 +78,7 @@ public final class ErrorReporter
         if (outOfMemory(error) != null) {
             printError(
                     CliError.OUT_OF_MEMORY.with(reason(error)),
-                    "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed(arguments),
+                    "MUSTER_JAVA_OPTIONS=-Xmx2g " + typed.suggestion(),
                     Exit.DEFECT);
             if (debug) {
                 error.printStackTrace(terminal.err());

@@ -1,6 +1,7 @@
 package muster.cli.flags;
 
 import muster.cli.context.CliError;
+import muster.cli.context.TypedArguments;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.engine.fault.ClockJump;
@@ -74,9 +75,13 @@ public final class LabFlags {
      *
      * @throws UserException if any of these flags is combined with {@code flag}
      */
-    public void refuseWith(String flag) {
+    public void refuseWith(String flag, TypedArguments typed) {
         if (timers != null || members != null || servers != null || disk != null || clocks) {
-            throw UserException.usage(CliError.LAB_FLAGS_WITH_OTHER.with(flag), "remove them");
+            throw UserException.usage(
+                    CliError.LAB_FLAGS_WITH_OTHER.with(flag),
+                    typed.without("--timers", "--etcd", "--postgres", "--disk-limit")
+                            .withoutSwitch("--clocks")
+                            .suggestion());
         }
     }
 

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import muster.cli.context.CliError;
+import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -96,6 +97,7 @@ public final class MetricsFlags {
             // The error below reports it.
         }
         throw UserException.usage(
-                CliError.INVALID_MONITORING_ADDRESS.with(flag, address, example), "muster run --help");
+                CliError.INVALID_MONITORING_ADDRESS.with(flag, address),
+                Suggestion.of("use an address such as %s %s", flag, example));
     }
 }

@@ -3,7 +3,7 @@ package muster.cli.flags;
 import java.util.function.Function;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import picocli.CommandLine.Option;
 
 /** The flags of all commands that print data. */
@@ -27,7 +27,7 @@ public final class OutputFlags {
      * @param text renders the data with the terminal's colors, and ends with a line break
      */
     public void print(Terminal terminal, Object data, Function<Style, String> text) {
-        terminal.out().print(json() ? Codec.writeIndented(data) + "\n" : text.apply(terminal.outStyle()));
+        terminal.out().print(json() ? Json.writeIndented(data) + "\n" : text.apply(terminal.outStyle()));
     }
 
     public boolean json() {

@@ -1,6 +1,7 @@
 package muster.cli.flags;
 
 import muster.cli.context.CliError;
+import muster.cli.context.TypedArguments;
 import muster.engine.error.UserException;
 import muster.kubernetes.pods.PodSet;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,11 @@ public final class PodFlags {
      *
      * @throws UserException if the flag is given without a site
      */
-    public void refuseWithoutSite() {
+    public void refuseWithoutSite(TypedArguments typed) {
         if (set != null) {
-            throw UserException.usage(CliError.STATEFULSET_NEEDS_SITE.with(), "add --site NAME");
+            throw UserException.usage(
+                    CliError.STATEFULSET_NEEDS_SITE.with(),
+                    typed.with("--site", "NAME").suggestion());
         }
     }
 }

@@ -2,6 +2,7 @@ package muster.cli.flags;
 
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.cli.context.TypedArguments;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
@@ -45,9 +46,9 @@ public final class ReconciledServerFlags {
     }
 
     /** Requires that the flags do not contradict each other. */
-    private void require() {
+    private void require(TypedArguments typed) {
         if (site == null) {
-            pods.refuseWithoutSite();
+            pods.refuseWithoutSite(typed);
         } else if (hosts.given()) {
             throw UserException.usage(
                     CliError.SITE_WITH_SERVERS.with(), Suggestion.of("%s", ReconciledServers.command(site)));
@@ -63,7 +64,7 @@ public final class ReconciledServerFlags {
      * @param changes false for read-only use
      */
     public ReconciledServers open(CliContext context, boolean changes) throws InterruptedException {
-        require();
+        require(context.typed());
         if (site != null) {
             return ReconciledServers.ofSite(context.sites(), site, pods.set(), changes);
         }

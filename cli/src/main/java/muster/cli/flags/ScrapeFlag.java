@@ -4,21 +4,15 @@ import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.cli.context.CliError;
-import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The flag for the address at which Prometheus can scrape a command while it runs. */
 public final class ScrapeFlag {
 
     private static final Pattern ADDRESS = Pattern.compile("(?:(?<host>[A-Za-z0-9.-]*):)?(?<port>[0-9]{1,5})");
     private static final int HIGHEST_PORT = 65_535;
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
 
     @Option(
             names = "--serve-metrics",
@@ -35,7 +29,8 @@ public final class ScrapeFlag {
         Matcher parts = ADDRESS.matcher(serve);
         if (!parts.matches() || Integer.parseInt(parts.group("port")) > HIGHEST_PORT) {
             throw UserException.usage(
-                    CliError.INVALID_LISTEN_ADDRESS.with(serve), Suggestion.of("muster %s --help", command.name()));
+                    CliError.INVALID_LISTEN_ADDRESS.with(serve),
+                    "use an address such as --serve-metrics 127.0.0.1:9464");
         }
         String host = parts.group("host");
         return InetSocketAddress.createUnresolved(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.cli.context.TypedArguments;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
@@ -66,16 +67,23 @@ public final class SiteFlags {
                 .toList();
     }
 
+    /** Returns the name of the first of several selected sites. */
+    public String first() {
+        return sites.getFirst();
+    }
+
     /** Returns the selected site; null if there is none. */
-    private @Nullable String site() {
+    private @Nullable String site(CliContext cli) {
         if (sites.size() > 1) {
-            throw UserException.usage(CliError.ONE_SITE_ONLY.with(), "give one --site");
+            throw UserException.usage(
+                    CliError.ONE_SITE_ONLY.with(),
+                    cli.typed().with("--site", first()).suggestion());
         }
         return sites.isEmpty() ? null : sites.getFirst();
     }
 
     public K3sCluster place(CliContext cli) {
-        String site = site();
+        String site = site(cli);
         if (site != null) {
             if (kubeconfig != null || context != null || ssh != null || agent) {
                 throw UserException.usage(
@@ -83,7 +91,7 @@ public final class SiteFlags {
             }
             return K3sCluster.of(cli.sites().registry().find(site));
         }
-        requireOneAccess(ssh, agent);
+        requireOneAccess(ssh, agent, cli.typed());
         Kubeconfig read =
                 Kubeconfig.read(kubeconfig == null ? defaultKubeconfig(cli.environment()) : kubeconfig, context);
         return new K3sCluster(read.context(), read, ssh, agent, false);
@@ -91,7 +99,7 @@ public final class SiteFlags {
 
     /** Returns the selected site if it consists of plain hosts. */
     public Optional<SiteEntry> hosts(CliContext cli) {
-        String site = site();
+        String site = site(cli);
         if (site == null || kubeconfig != null || context != null || ssh != null || agent) {
             return Optional.empty();
         }
@@ -103,9 +111,11 @@ public final class SiteFlags {
      *
      * @throws UserException if both kinds of node access are given
      */
-    public static void requireOneAccess(@Nullable Path ssh, boolean agent) {
+    public static void requireOneAccess(@Nullable Path ssh, boolean agent, TypedArguments typed) {
         if (ssh != null && agent) {
-            throw UserException.usage(CliError.SSH_WITH_AGENT.with(), "remove one of them");
+            throw UserException.usage(
+                    CliError.SSH_WITH_AGENT.with(),
+                    typed.withoutSwitch("--agent").suggestion());
         }
     }
 

@@ -18,11 +18,11 @@ import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.engine.run.Plan;
@@ -145,7 +145,7 @@ public final class DrillCommandRunner {
     private void print(Findings findings, RunFolder folder) {
         Terminal terminal = context.terminal();
         if (json) {
-            terminal.out().println(Codec.writeIndented(findings));
+            terminal.out().println(Json.writeIndented(findings));
             return;
         }
         String path = context.shorten(latest(folder));

@@ -7,9 +7,9 @@ import java.util.List;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.comparison.JudgedRun;
 
@@ -38,7 +38,7 @@ public final class ReportFile {
      */
     public static Findings read(RunFolder run) {
         try {
-            return Codec.read(Findings.class, Files.readString(run.report("json")));
+            return Json.read(Findings.class, Files.readString(run.report("json")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {

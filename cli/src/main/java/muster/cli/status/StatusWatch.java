@@ -16,7 +16,7 @@ import muster.cli.context.Terminal;
 import muster.cli.screen.LiveDisplay;
 import muster.cli.screen.RoleHistory;
 import muster.cli.screen.StatusScreen;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.engine.run.ClusterStatus;
 import muster.postgres.status.PostgresStatus;
 import muster.sites.status.StatusDocument;
@@ -142,7 +142,7 @@ public record StatusWatch(
         Terminal terminal = context.terminal();
         if (format == StatusFormat.json) {
             Object data = documents.size() == 1 ? documents.getFirst() : documents;
-            terminal.out().println(repeatedly ? Codec.write(data) : Codec.writeIndented(data));
+            terminal.out().println(repeatedly ? Json.write(data) : Json.writeIndented(data));
         } else {
             terminal.out().print(screens(documents) + (repeatedly ? "\n" : ""));
         }

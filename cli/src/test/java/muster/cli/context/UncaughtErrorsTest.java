@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import muster.cli.screen.Style;
 import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +52,7 @@ class UncaughtErrorsTest {
         RunFolder run = new StateFolder(folder.resolve("state")).begin("observe/2026-11-21T02-03-04Z");
         try (ChecksummedLog journal = ChecksummedLog.open(run.journal())) {
             journal.append(
-                    Codec.write(new JournalEntry(0, 0, Instant.EPOCH, new Event.RunFailed("x".repeat(30_000_000)))));
+                    Json.write(new JournalEntry(0, 0, Instant.EPOCH, new Event.RunFailed("x".repeat(30_000_000)))));
         }
         ProcessBuilder java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import muster.engine.check.Check;
 import muster.engine.drill.Step;
 import muster.engine.fault.Fault;
-import muster.engine.history.StoredNames;
+import muster.engine.json.StoredNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -14,25 +14,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each package of the engine depends only on the packages that the design allows, the JDK, streaming Jackson and its annotations, JSpecify
+ * Each package of the engine depends only on the packages that the design allows, the JDK, Jackson, JSpecify
  * and Error Prone's annotations.
  */
 class PackageRulesTest {
 
     private static final String PREFIX = "muster.engine.";
 
-    /** The packages that each package may depend on, besides itself. */
-    private static final Map<String, List<String>> ALLOWED = Map.of(
-            "command", List.of(),
-            "error", List.of("command"),
-            "history", List.of("command", "error"),
-            "cluster", List.of("history", "command", "error"),
-            "fault", List.of("cluster", "history", "command", "error"),
-            "check", List.of("history"),
-            "drill", List.of("fault", "check"),
-            "run", List.of("drill", "fault", "cluster", "history", "command", "error"),
-            "report", List.of("drill", "check", "history"),
-            "exam", List.of("report", "check", "history", "command"));
+    /** The packages that each package may depend on, besides itself and {@code json}. Only that one sees Jackson databind. */
+    private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
+            Map.entry("command", List.of()),
+            Map.entry("json", List.of()),
+            Map.entry("error", List.of("command")),
+            Map.entry("history", List.of("command", "error")),
+            Map.entry("cluster", List.of("history", "command", "error")),
+            Map.entry("fault", List.of("cluster", "history", "command", "error")),
+            Map.entry("check", List.of("history")),
+            Map.entry("drill", List.of("fault", "check")),
+            Map.entry("run", List.of("drill", "fault", "cluster", "history", "command", "error")),
+            Map.entry("report", List.of("drill", "check", "history")),
+            Map.entry("exam", List.of("report", "check", "history", "command")));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -62,7 +63,8 @@ class PackageRulesTest {
             "java..",
             "org.jspecify..",
             "com.fasterxml.jackson.core..",
-            "com.fasterxml.jackson.annotation..",
+            PREFIX + "json..",
+            part.equals("json") ? "com.fasterxml.jackson.." : "com.fasterxml.jackson.annotation..",
             "com.google.errorprone.annotations.."
         };
         assertThat(CLASSES.stream().filter(type -> type.getPackageName().startsWith(PREFIX + part)))

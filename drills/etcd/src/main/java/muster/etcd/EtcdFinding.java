@@ -1,7 +1,7 @@
 package muster.etcd;
 
 import muster.engine.command.Suggestion;
-import muster.engine.history.Codec;
+import muster.engine.json.StoredNames;
 import muster.engine.run.ClusterStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +63,6 @@ record EtcdFinding(Kind kind, String message, @Nullable Suggestion next) {
     }
 
     ClusterStatus.Finding reported() {
-        return new ClusterStatus.Finding(Codec.kebab(kind.name()), kind.harmful(), message);
+        return new ClusterStatus.Finding(StoredNames.kebab(kind.name()), kind.harmful(), message);
     }
 }

@@ -17,7 +17,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.exam.TypedCommand;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 
 /** A running lab. */
 public final class Lab {
@@ -318,7 +318,7 @@ public final class Lab {
 
     private Lab makePersistent() {
         LabFacts staying = facts.asPersistent();
-        folder.write(folder.facts(), Codec.writeIndented(staying));
+        folder.write(folder.facts(), Json.writeIndented(staying));
         return new Lab(folder, staying);
     }
 
@@ -358,7 +358,7 @@ public final class Lab {
 
     private static LabFacts read(Path file) {
         try {
-            return Codec.read(LabFacts.class, Files.readString(file));
+            return LabFacts.parse(Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(
                     LabError.DESCRIPTION_UNREADABLE.with(file, e),

@@ -1,9 +1,16 @@
 package muster.lab;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.FormatVersion;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import muster.engine.error.UserException;
+import muster.engine.json.FlatJson;
+import muster.engine.json.FormatVersion;
+import muster.engine.json.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param postgresVersion such as {@code 15.18}; null without PostgreSQL
  * @param since when the lab was started, by the wall clock
  */
-@FormatVersion(1)
+@FormatVersion(LabFacts.FORMAT)
 public record LabFacts(
         InitProcess first,
         @JsonProperty("shape") LabSpec spec,
@@ -34,6 +41,8 @@ public record LabFacts(
         @Nullable String etcdVersion,
         @Nullable String postgresVersion,
         Instant since) {
+
+    static final int FORMAT = 1;
 
     /** The type of a file system in memory. */
     static final String TMPFS = "tmpfs";
@@ -63,6 +72,56 @@ public record LabFacts(
         boolean postgres() {
             return LabAddresses.postgres(name);
         }
+    }
+
+    /**
+     * Reads what {@link Json} has written, without Jackson databind, because a plain {@code muster status} needs these facts.
+     *
+     * @throws IllegalArgumentException if the text is not the description of a lab
+     */
+    static LabFacts parse(String text) throws IOException {
+        FlatJson json = new FlatJson(text, FORMAT);
+        LabSpec spec = parseSpec(json);
+        return new LabFacts(
+                new InitProcess(
+                        json.get("/first/pid", Long::valueOf),
+                        json.get("/first/startTicks", Long::valueOf),
+                        json.get("/first/bootId", String::valueOf)),
+                spec,
+                IntStream.range(0, spec.names().size())
+                        .mapToObj(index -> parseMember(json, "/members/" + index))
+                        .toList(),
+                json.get("/clientPid", Long::valueOf),
+                json.find("/dataOn", String::valueOf).orElse(null),
+                json.get("/userNamespace", Boolean::valueOf),
+                json.get("/passing", Boolean::valueOf),
+                json.find("/etcdVersion", String::valueOf).orElse(null),
+                json.find("/postgresVersion", String::valueOf).orElse(null),
+                json.get("/since", Instant::parse));
+    }
+
+    private static LabSpec parseSpec(FlatJson json) {
+        int etcd = json.get("/shape/etcd", Integer::valueOf);
+        int postgres = json.get("/shape/postgres", Integer::valueOf);
+        TimerProfile profile = json.get(
+                "/shape/profile",
+                name -> Stream.of(TimerProfile.values())
+                        .filter(each -> StoredNames.of(each).equals(name))
+                        .findFirst()
+                        .orElseThrow());
+        Optional<DiskLimit> disk = json.find("/shape/disk/mebibytes", size -> new DiskLimit(Integer.parseInt(size)));
+        try {
+            return new LabSpec(etcd, profile, postgres, disk.orElse(null), json.get("/shape/clocks", Boolean::valueOf));
+        } catch (UserException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static LabMember parseMember(FlatJson json, String pointer) {
+        return new LabMember(
+                json.get(pointer + "/name", String::valueOf),
+                json.get(pointer + "/holderPid", Long::valueOf),
+                json.find(pointer + "/relayPort", Integer::valueOf).orElse(null));
     }
 
     LabFacts asPersistent() {

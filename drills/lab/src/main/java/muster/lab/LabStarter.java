@@ -19,7 +19,7 @@ import java.util.function.Function;
 import muster.engine.cluster.Shell;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +88,7 @@ final class LabStarter {
             LabFacts facts = facts(bootstrap, bootstrapOutput, ports, versions, ephemeral);
             awaitHealth(bootstrap, facts);
             allowHostTools(facts);
-            folder.write(folder.facts(), Codec.writeIndented(facts));
+            folder.write(folder.facts(), Json.writeIndented(facts));
             folder.write(folder.enter(), facts.enter());
             bootstrap.letStay();
             done = true;

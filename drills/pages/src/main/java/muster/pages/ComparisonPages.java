@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.engine.report.comparison.StoreComparison;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
@@ -34,7 +34,7 @@ public final class ComparisonPages {
                 comparison,
                 folder.toAbsolutePath().relativize(runs.toAbsolutePath()).toString());
         return List.of(
-                PageFile.put(folder.resolve("comparison.json"), Codec.writeIndented(comparison) + "\n"),
+                PageFile.put(folder.resolve("comparison.json"), Json.writeIndented(comparison) + "\n"),
                 PageFile.put(folder.resolve("comparison.md"), MARKDOWN.fill(view, MarkdownPage.HELPERS)),
                 PageFile.put(folder.resolve("comparison.html"), WEB.fill(view, Map.of())));
     }

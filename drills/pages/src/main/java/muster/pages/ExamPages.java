@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.exam.ExamRecord;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 import muster.pages.view.ExamView;
@@ -29,7 +29,7 @@ public final class ExamPages {
     public static Path write(ExamRecord exam, Path folder) throws IOException {
         Files.createDirectories(folder);
         String name = exam.ended().toString().replace(':', '-');
-        Path data = PageFile.put(folder.resolve(name + ".json"), Codec.writeIndented(exam) + "\n");
+        Path data = PageFile.put(folder.resolve(name + ".json"), Json.writeIndented(exam) + "\n");
         if (exam.marks().isEmpty()) {
             return data;
         }

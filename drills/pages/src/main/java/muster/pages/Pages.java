@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Report;
 import muster.pages.markup.PageFile;
 import muster.pages.view.Attachments;
@@ -30,7 +30,7 @@ public final class Pages {
     public static List<Path> write(Report report, RunFolder folder) throws IOException {
         ReportView view = ReportView.of(report, attachments(folder));
         return List.of(
-                PageFile.put(folder.report("json"), Codec.writeIndented(report.findings()) + "\n"),
+                PageFile.put(folder.report("json"), Json.writeIndented(report.findings()) + "\n"),
                 PageFile.put(folder.report("md"), MarkdownPage.of(view)),
                 PageFile.put(folder.report("html"), WebPage.of(report, view)),
                 PageFile.put(folder.junit(), JunitFile.of(report)),

@@ -12,7 +12,7 @@ import muster.engine.exam.ExamRecord;
 import muster.engine.exam.ExamTask;
 import muster.engine.exam.Grade;
 import muster.engine.exam.TypedCommand;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +45,7 @@ class ExamPagesTest {
                 .contains("kill -9 97 | tee *x*");
         assertThat(Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.md")))
                 .contains("# Exam: 1 of 2 tasks passed", "](../runs/exam/1/report.html)", "8:55");
-        assertThat(Codec.read(ExamRecord.class, Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.json"))))
+        assertThat(Json.read(ExamRecord.class, Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.json"))))
                 .isEqualTo(exam());
     }
 

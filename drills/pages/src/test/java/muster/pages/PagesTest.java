@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class PagesTest {
     void reportJson_containsTheFindings() throws IOException {
         Report report = Runs.leaderKill();
         Pages.write(report, new RunFolder(folder));
-        assertThat(Codec.read(Findings.class, Files.readString(folder.resolve("report.json"))))
+        assertThat(Json.read(Findings.class, Files.readString(folder.resolve("report.json"))))
                 .isEqualTo(report.findings());
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 
 /**
  * The commands that somebody types in Muster's shells on a site during an exam or a practice. The file is on the machine of that person and
@@ -36,7 +36,7 @@ public record CommandLog(Path file) {
     /** Adds a command, if commands are recorded now. */
     public void add(TypedCommand command) {
         try {
-            Files.writeString(file, Codec.write(command) + "\n", StandardOpenOption.APPEND);
+            Files.writeString(file, Json.write(command) + "\n", StandardOpenOption.APPEND);
         } catch (NoSuchFileException e) {
             // The exam or the practice is over, and the shell is still open.
         } catch (IOException e) {
@@ -49,7 +49,7 @@ public record CommandLog(Path file) {
         try {
             return begun()
                     ? Files.readAllLines(file).stream()
-                            .map(line -> Codec.read(TypedCommand.class, line))
+                            .map(line -> Json.read(TypedCommand.class, line))
                             .filter(command -> !command.at().isBefore(start))
                             .toList()
                     : List.of();

@@ -17,8 +17,8 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
-import muster.engine.history.FormatVersion;
+import muster.engine.json.FormatVersion;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +136,7 @@ public final class Ledger implements AutoCloseable {
         }
         try {
             return ChecksummedLog.read(path).lines().stream()
-                    .map(json -> Codec.read(Line.class, json))
+                    .map(json -> Json.read(Line.class, json))
                     .toList();
         } catch (IOException e) {
             throw new UserException(
@@ -173,7 +173,7 @@ public final class Ledger implements AutoCloseable {
 
     private void append(Line line) {
         try {
-            file.append(Codec.write(line));
+            file.append(Json.write(line));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,7 +10,7 @@ import muster.engine.cluster.Site;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 
 /**
  * The file in a state directory that records the site lock held by a process of that directory. It is written before the first node is
@@ -91,7 +91,7 @@ public final class LockRecord {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(fresh, Codec.write(holder) + "\n");
+            Files.writeString(fresh, Json.write(holder) + "\n");
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw unusable(e);
@@ -100,7 +100,7 @@ public final class LockRecord {
 
     private Holder read() {
         try {
-            return Codec.read(Holder.class, Files.readString(file));
+            return Json.read(Holder.class, Files.readString(file));
         } catch (IOException | IllegalArgumentException e) {
             throw unusable(e);
         }

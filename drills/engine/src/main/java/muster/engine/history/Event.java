@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import java.util.List;
+import muster.engine.json.FormatVersion;
 import org.jspecify.annotations.Nullable;
 
 /**

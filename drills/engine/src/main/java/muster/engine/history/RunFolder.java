@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.json.Json;
 
 /**
  * The folder with the files of one run.
@@ -160,7 +161,7 @@ public record RunFolder(Path path) {
 
     private static <T> T read(Path file, Class<T> type, ChecksummedLines line) {
         try {
-            return Codec.read(type, line.json());
+            return Json.read(type, line.json());
         } catch (IllegalArgumentException e) {
             throw new UserException(
                     EngineError.LINE_UNREADABLE.with(file, line.number(), e.getMessage()),

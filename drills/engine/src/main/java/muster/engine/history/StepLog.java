@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.json.Json;
 
 /**
  * The log of one procedure: a checksummed line per step, in a folder of its own. After a crash it shows which steps a killed Muster did not
@@ -133,7 +134,7 @@ public final class StepLog<L> implements AutoCloseable {
     }
 
     private void write(L line) throws IOException {
-        file.append(Codec.write(line));
+        file.append(Json.write(line));
         lines.add(line);
     }
 
@@ -149,7 +150,7 @@ public final class StepLog<L> implements AutoCloseable {
     private static <L> List<L> read(Path folder, Class<L> kind) throws IOException {
         List<L> lines = new ArrayList<>();
         for (String json : ChecksummedLog.read(folder.resolve(FILE)).lines()) {
-            lines.add(Codec.read(kind, json));
+            lines.add(Json.read(kind, json));
         }
         return lines;
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +180,6 @@ final class TextDictionary {
         }
         return escape == to
                 ? new String(bytes, from, to - from, StandardCharsets.UTF_8)
-                : Codec.read(String.class, '"' + new String(bytes, from, to - from, StandardCharsets.UTF_8) + '"');
+                : Json.read(String.class, '"' + new String(bytes, from, to - from, StandardCharsets.UTF_8) + '"');
     }
 }

@@ -2,10 +2,10 @@ package muster.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
+import muster.engine.json.StoredNames;
 
 /**
  * Determines each member's role over time. A period starts when its first status sample was requested, and ends where the next one starts.
@@ -49,7 +49,8 @@ final class MemberLanes {
 
     private static String state(StatusSample sample) {
         return switch (sample.response()) {
-            case StatusSample.MemberState state -> Codec.kebab(state.role().name());
+            case StatusSample.MemberState state ->
+                StoredNames.kebab(state.role().name());
             case StatusSample.ConnectionRefused closed -> "dead";
             case StatusSample.TimedOut timedOut -> "silent";
             case StatusSample.InvalidResponse invalid -> "garbled";

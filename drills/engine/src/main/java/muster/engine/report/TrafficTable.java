@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import muster.engine.history.Outcome;
+import muster.engine.json.StoredNames;
 
 /**
  * Counts the calls of the steps by kind and outcome. Latencies include failed calls, and are measured from the planned time of sending until the client
@@ -39,7 +39,11 @@ final class TrafficTable {
         }
         Operation op = calls.get(longest);
         return Optional.of(new Findings.LongestCall(
-                op.id(), Codec.kebab(op.kind().name()), op.endpoint(), op.latencyNanos(), describe(op.outcome())));
+                op.id(),
+                StoredNames.kebab(op.kind().name()),
+                op.endpoint(),
+                op.latencyNanos(),
+                describe(op.outcome())));
     }
 
     static String describe(Outcome outcome) {
@@ -58,7 +62,7 @@ final class TrafficTable {
                 .sorted()
                 .toArray();
         return new Findings.Traffic(
-                Codec.kebab(kind.name()),
+                StoredNames.kebab(kind.name()),
                 calls.size(),
                 calls.where(calls::acknowledged).size(),
                 calls.where(calls::refused).size(),

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.JournalEntry;
+import muster.engine.json.Json;
 
 /**
  * Writes the journal of a run. Each event is on disk before {@link #accept} returns, and is then passed to the subscribers. A subscriber
@@ -38,7 +38,7 @@ final class Journal implements Consumer<Event>, AutoCloseable {
     public synchronized void accept(Event event) {
         JournalEntry entry = new JournalEntry(sequence, clock.getAsLong(), Instant.now(), event);
         try {
-            file.append(Codec.write(entry));
+            file.append(Json.write(entry));
         } catch (IOException e) {
             throw new UncheckedIOException("the journal cannot be written: " + e.getMessage(), e);
         }

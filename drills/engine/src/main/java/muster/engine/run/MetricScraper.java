@@ -11,9 +11,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import muster.engine.cluster.Store;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Member;
 import muster.engine.history.MetricScrape;
+import muster.engine.json.Json;
 
 /** Records the servers' own metrics once a second. A failed scrape never delays a drill or makes it fail. */
 final class MetricScraper implements AutoCloseable {
@@ -54,7 +54,7 @@ final class MetricScraper implements AutoCloseable {
                 if (closing || series.filter(Map::isEmpty).isPresent()) {
                     return;
                 }
-                file.add(Codec.write(series.map(now -> difference(known, now, member, asked, answered))
+                file.add(Json.write(series.map(now -> difference(known, now, member, asked, answered))
                         .orElseGet(
                                 () -> new MetricScrape(member.name(), asked, answered, false, Map.of(), List.of()))));
                 Thread.sleep(Duration.ofNanos(Math.max(0, asked + PERIOD.toNanos() - clock.getAsLong())));

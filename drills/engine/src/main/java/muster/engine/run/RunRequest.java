@@ -3,8 +3,8 @@ package muster.engine.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import muster.engine.drill.Drill;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 
 /**
  * The input of a {@link Runner}.
@@ -55,6 +55,6 @@ public record RunRequest(
     }
 
     private void savePlan(RunFolder folder) throws IOException {
-        Files.writeString(folder.plan(), Codec.writeIndented(plan) + "\n");
+        Files.writeString(folder.plan(), Json.writeIndented(plan) + "\n");
     }
 }

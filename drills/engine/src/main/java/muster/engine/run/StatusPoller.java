@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.engine.cluster.Store;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Polls the status of every member, usually forty times a second. Each member has its own thread and connection. */
@@ -84,7 +84,7 @@ final class StatusPoller implements AutoCloseable {
                     return;
                 }
                 liveStats.recordSample(sample);
-                file.add(Codec.write(sample));
+                file.add(Json.write(sample));
                 due = Math.max(due + period.toNanos(), clock.getAsLong());
                 Thread.sleep(Duration.ofNanos(Math.max(0, due - clock.getAsLong())));
             }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,7 @@ public final class WorkloadRecord implements AutoCloseable {
                     throw new UserException(EngineError.RUN_DATA_LOCKED.with(file), "start again in a second");
                 }
                 // A channel would fail here after Ctrl-C, as if the file were broken.
-                open.write((Codec.write(location) + "\n").getBytes(StandardCharsets.UTF_8));
+                open.write((Json.write(location) + "\n").getBytes(StandardCharsets.UTF_8));
                 open.getFD().sync();
                 noted = true;
                 return new WorkloadRecord(file, open, location);
@@ -142,7 +142,7 @@ public final class WorkloadRecord implements AutoCloseable {
                 Files.deleteIfExists(file);
                 return Optional.empty();
             }
-            KeyLocation location = Codec.read(KeyLocation.class, text.strip());
+            KeyLocation location = Json.read(KeyLocation.class, text.strip());
             taken = true;
             return Optional.of(new WorkloadRecord(file, open, location));
         } catch (IllegalArgumentException e) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +65,7 @@ public record LongRun(int seconds, int rate) {
                 .build();
         try (ChecksummedLog journal = ChecksummedLog.open(folder.journal())) {
             for (JournalEntry entry : evidence.journal()) {
-                journal.add(Codec.write(entry));
+                journal.add(Json.write(entry));
             }
         }
     }
@@ -79,7 +80,7 @@ public record LongRun(int seconds, int rate) {
                     StatusSample.Response response = dead
                             ? new StatusSample.ConnectionRefused("refused the connection")
                             : EvidenceBuilder.state(member, leader, later ? 5 : 4);
-                    views.add(Codec.write(new StatusSample(member, at, at + MILLI, response)));
+                    views.add(Json.write(new StatusSample(member, at, at + MILLI, response)));
                 }
             }
         }

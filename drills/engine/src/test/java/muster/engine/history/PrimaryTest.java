@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import muster.engine.history.StatusSample.Role;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class PrimaryTest {
     void replicationSample_survivesRoundTrip() {
         StatusSample sample = server("p2", Role.FOLLOWER, "p1", 3);
 
-        assertThat(Codec.read(StatusSample.class, Codec.write(sample))).isEqualTo(sample);
+        assertThat(Json.read(StatusSample.class, Json.write(sample))).isEqualTo(sample);
     }
 
     private static LeadershipView view(StatusSample... samples) {

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,10 +39,10 @@ class RunFolderTest {
                 ChecksummedLog views = ChecksummedLog.open(run.views());
                 HistoryLog history = HistoryLog.create(run.history())) {
             for (JournalEntry entry : evidence.journal()) {
-                journal.append(Codec.write(entry));
+                journal.append(Json.write(entry));
             }
             for (StatusSample sample : evidence.statusSamples()) {
-                views.append(Codec.write(sample));
+                views.append(Json.write(sample));
             }
             for (Operation op : evidence.ops()) {
                 history.sending(op);
@@ -105,7 +106,7 @@ class RunFolderTest {
     void journalWithoutRunStart_isRefused() throws IOException {
         RunFolder run = new RunFolder(folder);
         try (ChecksummedLog journal = ChecksummedLog.open(run.journal())) {
-            journal.append(Codec.write(new JournalEntry(0, 0, java.time.Instant.EPOCH, new Event.RunEnded())));
+            journal.append(Json.write(new JournalEntry(0, 0, java.time.Instant.EPOCH, new Event.RunEnded())));
         }
         assertThatThrownBy(run::evidence)
                 .isInstanceOf(UserException.class)

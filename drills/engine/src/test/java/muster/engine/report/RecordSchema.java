@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import muster.engine.history.Codec;
-import muster.engine.history.FormatVersion;
-import muster.engine.history.StoredNames;
+import muster.engine.json.FormatVersion;
+import muster.engine.json.Json;
+import muster.engine.json.StoredNames;
 import org.jspecify.annotations.Nullable;
 
-/** Generates the JSON Schema of a record, in the form in which {@link Codec} writes it. */
+/** Generates the JSON Schema of a record, in the form in which {@link Json} writes it. */
 public final class RecordSchema {
 
     private final Map<String, Object> definitions = new TreeMap<>();
@@ -33,7 +33,7 @@ public final class RecordSchema {
         whole.put("title", title);
         whole.putAll(schema.reference(root));
         whole.put("$defs", schema.definitions);
-        return Codec.writeIndented(whole) + "\n";
+        return Json.writeIndented(whole) + "\n";
     }
 
     private Map<String, Object> reference(Class<?> type) {

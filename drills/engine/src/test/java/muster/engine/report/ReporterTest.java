@@ -11,7 +11,6 @@ import muster.engine.check.LostWrites;
 import muster.engine.check.WriteGap;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
@@ -20,6 +19,7 @@ import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.Prediction;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 
 class ReporterTest {
@@ -142,7 +142,7 @@ class ReporterTest {
     @Test
     void findings_surviveJsonRoundTrip() {
         Findings findings = SampleEvidence.report().findings();
-        assertThat(Codec.read(Findings.class, Codec.writeIndented(findings))).isEqualTo(findings);
+        assertThat(Json.read(Findings.class, Json.writeIndented(findings))).isEqualTo(findings);
     }
 
     @Test

@@ -18,7 +18,6 @@ import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
@@ -29,6 +28,7 @@ import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RunFacts;
 import muster.engine.history.StatusSample;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -263,9 +263,9 @@ public final class SampleEvidence {
     /** Returns the findings as those of an observation without a failure. */
     public static Findings observation(String name, int exit, @Nullable MeasuredThroughput throughput) {
         Findings sample = report().findings();
-        RunFacts facts = Codec.read(
+        RunFacts facts = Json.read(
                 RunFacts.class,
-                Codec.write(sample.facts()).replace(sample.facts().drill(), name));
+                Json.write(sample.facts()).replace(sample.facts().drill(), name));
         return new Findings(
                 sample.schema(),
                 exit,

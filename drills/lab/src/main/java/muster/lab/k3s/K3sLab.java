@@ -15,7 +15,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.lab.LabError;
 import muster.lab.LabLock;
 import muster.lab.LabProcess;
@@ -97,7 +97,7 @@ public final class K3sLab {
                     version,
                     subnet.link(),
                     Instant.now().truncatedTo(ChronoUnit.SECONDS));
-            folder.lab().write(folder.lab().facts(), Codec.writeIndented(facts));
+            folder.lab().write(folder.lab().facts(), Json.writeIndented(facts));
             machines.letStay();
             done = true;
             return new K3sLab(folder, facts);
@@ -125,7 +125,7 @@ public final class K3sLab {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
-            K3sFacts facts = Codec.read(K3sFacts.class, Files.readString(file));
+            K3sFacts facts = Json.read(K3sFacts.class, Files.readString(file));
             return facts.first().alive() ? Optional.of(new K3sLab(folder, facts)) : Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new UserException(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.history.Codec;
+import muster.engine.json.StoredNames;
 import muster.pages.history.LinkedTable.Entry;
 import muster.pages.markup.PageFile;
 import muster.pages.picture.TrendPicture;
@@ -64,7 +64,7 @@ record DrillSection(
                 text(drill),
                 indicators.stream()
                         .map(indicator ->
-                                figure("%s-%s".formatted(id, Codec.kebab(indicator.name())), indicator, drill))
+                                figure("%s-%s".formatted(id, StoredNames.kebab(indicator.name())), indicator, drill))
                         .toList(),
                 table(indicators, budget, runs.subList(0, shown)),
                 table(indicators, budget, older),

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.exam.ExamRecord;
-import muster.engine.history.Codec;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 
 /** Reads the history from a state directory. Unreadable files are listed in the result and do not stop the reading. */
@@ -67,7 +67,7 @@ public final class HistoryFiles {
         }
         RunFolder run = new RunFolder(path);
         try {
-            Findings findings = Codec.read(Findings.class, Files.readString(run.report("json")));
+            Findings findings = Json.read(Findings.class, Files.readString(run.report("json")));
             runs.add(PastRun.of(name(path), findings, present(run)));
         } catch (NoSuchFileException e) {
             unreadable.add(new UnreadableRun(
@@ -83,7 +83,7 @@ public final class HistoryFiles {
 
     private void addExam(Path file) {
         try {
-            exams.add(Codec.read(ExamRecord.class, Files.readString(file)));
+            exams.add(Json.read(ExamRecord.class, Files.readString(file)));
         } catch (IOException e) {
             unreadable.add(new UnreadableRun(name(file), why(e), allow(file)));
         } catch (IllegalArgumentException e) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.markup.PageFile;
 
 /**
@@ -26,7 +26,7 @@ public record ManualTicks(List<String> items) {
      * @throws IOException if it cannot be read
      */
     public static ManualTicks read(Path file) throws IOException {
-        return Files.exists(file) ? Codec.read(ManualTicks.class, Files.readString(file)) : new ManualTicks(List.of());
+        return Files.exists(file) ? Json.read(ManualTicks.class, Files.readString(file)) : new ManualTicks(List.of());
     }
 
     /** Returns a copy in which an item is ticked, or no longer ticked. */
@@ -47,6 +47,6 @@ public record ManualTicks(List<String> items) {
      */
     public void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        PageFile.put(file, Codec.writeIndented(this) + "\n");
+        PageFile.put(file, Json.writeIndented(this) + "\n");
     }
 }

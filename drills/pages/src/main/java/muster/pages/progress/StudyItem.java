@@ -1,7 +1,7 @@
 package muster.pages.progress;
 
 import java.util.List;
-import muster.engine.history.Codec;
+import muster.engine.json.StoredNames;
 
 /** The items of the study plan, in order. */
 public enum StudyItem {
@@ -48,7 +48,7 @@ public enum StudyItem {
 
     /** Returns the name for the command line and for files, such as {@code kill-member}. */
     public String id() {
-        return Codec.kebab(name());
+        return StoredNames.kebab(name());
     }
 
     /** Says what to do. */

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 
@@ -37,7 +37,7 @@ public record RunbookFolder(Path path) {
     public RunbookRecording recording(String drill, SiteKind kind) throws IOException {
         Path own = recorded(kind).resolve(drill + JSON);
         Path file = Files.exists(own) ? own : recorded(SiteKind.lab).resolve(drill + JSON);
-        return Files.exists(file) ? Codec.read(RunbookRecording.class, Files.readString(file)) : RunbookRecording.NONE;
+        return Files.exists(file) ? Json.read(RunbookRecording.class, Files.readString(file)) : RunbookRecording.NONE;
     }
 
     /**
@@ -49,7 +49,7 @@ public record RunbookFolder(Path path) {
     public Path record(String drill, RunbookRecording recording) throws IOException {
         Path folder = recorded(recording.kind());
         Files.createDirectories(folder);
-        return PageFile.put(folder.resolve(drill + JSON), Codec.writeIndented(recording) + "\n");
+        return PageFile.put(folder.resolve(drill + JSON), Json.writeIndented(recording) + "\n");
     }
 
     private Path recorded(SiteKind kind) {

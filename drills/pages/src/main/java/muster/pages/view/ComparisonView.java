@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.history.Codec;
 import muster.engine.history.Timers;
+import muster.engine.json.StoredNames;
 import muster.engine.report.comparison.DurationSpread;
 import muster.engine.report.comparison.HealthyState;
 import muster.engine.report.comparison.ScenarioCost;
@@ -170,7 +170,7 @@ public record ComparisonView(
                         .formatted(Quantities.count(side.left(), "run"), side.drill()))
                 .toList();
         return new Round(
-                Codec.kebab(round.scenario().name()),
+                StoredNames.kebab(round.scenario().name()),
                 round.scenario().title(),
                 round.sentence(),
                 table(round.left(), round.right()),

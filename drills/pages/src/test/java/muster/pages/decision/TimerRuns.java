@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
@@ -50,7 +50,7 @@ final class TimerRuns {
         for (int i = 0; i < replaced.length; i += 2) {
             json = json.replace(replaced[i], replaced[i + 1]);
         }
-        Findings findings = Codec.read(Findings.class, json);
+        Findings findings = Json.read(Findings.class, json);
         return new JudgedRun(findings.facts().run(), findings);
     }
 

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.JournalEntry;
@@ -24,6 +23,7 @@ import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RunCopy;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StatusSample;
+import muster.engine.json.Json;
 import muster.engine.report.SampleEvidence;
 import muster.pages.error.PageError;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,10 +47,10 @@ class SharedReportTest {
                 ChecksummedLog views = ChecksummedLog.open(sample.views());
                 HistoryLog history = HistoryLog.create(sample.history())) {
             for (JournalEntry entry : evidence.journal()) {
-                journal.add(Codec.write(entry));
+                journal.add(Json.write(entry));
             }
             for (StatusSample statusSample : evidence.statusSamples()) {
-                views.add(Codec.write(statusSample));
+                views.add(Json.write(statusSample));
             }
             for (Operation op : evidence.ops()) {
                 history.sending(op);

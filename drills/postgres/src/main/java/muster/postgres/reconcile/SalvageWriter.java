@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.history.Codec;
 import muster.engine.history.Folders;
+import muster.engine.json.Json;
 import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ final class SalvageWriter {
                 files,
                 lost);
         try (DurableFile manifest = new DurableFile(part.resolve(MANIFEST))) {
-            manifest.line(Codec.writeIndented(report));
+            manifest.line(Json.writeIndented(report));
             manifest.finish(part);
         }
         try (Stream<Path> all = Files.walk(part)) {

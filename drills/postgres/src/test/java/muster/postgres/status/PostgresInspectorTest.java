@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Codec;
 import muster.engine.history.Member;
+import muster.engine.json.Json;
 import muster.engine.run.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.RetentionSettings;
@@ -67,7 +67,7 @@ final class PostgresInspectorTest {
                 assertThat(status.servers().getFirst().slots()).containsExactly("p2 (in use, WAL reserved)");
                 assertThat(status.tolerates()).contains("if p2 is promoted by hand", "can lose");
             });
-            assertThat(Codec.writeIndented(inspector.inspect(DEADLINE))).contains("\"primary\" : \"p1\"");
+            assertThat(Json.writeIndented(inspector.inspect(DEADLINE))).contains("\"primary\" : \"p1\"");
 
             servers.sql("p1", "CREATE ROLE stranger LOGIN REPLICATION");
             Endpoints endpoints = new Endpoints("servers", servers.members(), null);

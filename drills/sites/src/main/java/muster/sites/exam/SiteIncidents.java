@@ -21,9 +21,9 @@ import muster.engine.fault.NetworkIsolation;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessPause;
-import muster.engine.history.Codec;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
+import muster.engine.json.StoredNames;
 import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +168,7 @@ public final class SiteIncidents {
 
     private static NodeFault fault(Kind kind, Member member, FaultScripts scripts, Duration limit) {
         return new NodeFault(
-                Codec.kebab(kind.name()), member, scripts, null, NodeFault.latest(limit), Duration.ZERO, false);
+                StoredNames.kebab(kind.name()), member, scripts, null, NodeFault.latest(limit), Duration.ZERO, false);
     }
 
     /** Returns the scripts for a member that the incident does not affect; empty if the owner of the site does not allow any. */

@@ -1,7 +1,7 @@
 package muster.sites.registry;
 
 import java.util.List;
-import muster.engine.history.FormatVersion;
+import muster.engine.json.FormatVersion;
 import org.jspecify.annotations.Nullable;
 
 /**

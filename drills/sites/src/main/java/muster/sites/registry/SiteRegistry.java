@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Codec;
-import muster.engine.history.FormatVersion;
+import muster.engine.json.FormatVersion;
+import muster.engine.json.Json;
 import muster.kubernetes.status.KnownNode;
 import muster.postgres.connection.ServerAddress;
 import muster.sites.error.SiteError;
@@ -182,7 +182,7 @@ public final class SiteRegistry {
 
     private static <T> T read(Class<T> type, Path file, String text) {
         try {
-            return Codec.read(type, text);
+            return Json.read(type, text);
         } catch (IllegalArgumentException e) {
             throw new UserException(
                     SiteError.SITE_UNREADABLE.with(file, e.getMessage()),
@@ -195,7 +195,7 @@ public final class SiteRegistry {
         try {
             Files.createDirectories(folder);
             Path fresh = Files.createTempFile(folder, ".", ".tmp");
-            Files.writeString(fresh, Codec.writeIndented(value) + "\n");
+            Files.writeString(fresh, Json.writeIndented(value) + "\n");
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw unusable(file, e);

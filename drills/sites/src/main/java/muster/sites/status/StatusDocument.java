@@ -2,7 +2,7 @@ package muster.sites.status;
 
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.FormatVersion;
+import muster.engine.json.FormatVersion;
 import muster.engine.run.ClusterStatus;
 import muster.kubernetes.postgres.PostgresPod;
 import muster.kubernetes.status.Datastore;

@@ -18,9 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Codec;
 import muster.engine.history.Event;
 import muster.engine.history.JournalEntry;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +121,7 @@ public final class GrafanaAnnotations implements Consumer<JournalEntry>, AutoClo
     private void begin(int key, long millis, List<String> tags, String text) throws IOException, InterruptedException {
         List<String> all =
                 Stream.concat(Stream.of("muster", drill), tags.stream()).toList();
-        String answer = send("POST", api, Codec.write(new Begin(millis, all, "Drill %s: %s".formatted(drill, text))));
+        String answer = send("POST", api, Json.write(new Begin(millis, all, "Drill %s: %s".formatted(drill, text))));
         Matcher id = ID.matcher(answer);
         if (!id.find()) {
             throw new IOException("its answer has no id");
@@ -132,7 +132,7 @@ public final class GrafanaAnnotations implements Consumer<JournalEntry>, AutoClo
     private void end(int key, long millis) throws IOException, InterruptedException {
         String id = ids.get(key);
         if (id != null) {
-            send("PATCH", URI.create(api + "/" + id), Codec.write(new End(millis)));
+            send("PATCH", URI.create(api + "/" + id), Json.write(new End(millis)));
         }
     }
 

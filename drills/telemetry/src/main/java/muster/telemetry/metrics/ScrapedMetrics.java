@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import muster.engine.history.ChecksummedLines;
-import muster.engine.history.Codec;
 import muster.engine.history.MetricScrape;
 import muster.engine.history.RunFacts;
+import muster.engine.json.Json;
 
 /**
  * The servers' own metrics, with the labels that Prometheus adds when it scrapes: {@code job} and {@code instance}. Also adds the series
@@ -48,7 +48,7 @@ final class ScrapedMetrics {
         Map<String, LastScrape> members = new HashMap<>();
         try (ChecksummedLines lines = ChecksummedLines.open(log)) {
             while (lines.next()) {
-                MetricScrape scrape = Codec.read(MetricScrape.class, lines.json());
+                MetricScrape scrape = Json.read(MetricScrape.class, lines.json());
                 add(scrape, members.computeIfAbsent(scrape.member(), fresh -> new LastScrape()));
             }
         }

@@ -14,10 +14,10 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Codec;
 import muster.engine.history.Interval;
 import muster.engine.history.Member;
 import muster.engine.history.ServerLog;
+import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the servers' logs with the evidence of a run, because a lab is deleted with its logs soon afterwards. */
@@ -54,7 +54,7 @@ public final class ServerLogs {
                 Optional<ShellCommand> log = site.serverLog(
                         member, Duration.between(since, Instant.now()).plus(MARGIN));
                 if (log.isPresent()) {
-                    logs.add(Codec.write(read(site.shell(member.node()), log.get(), member.name(), since)));
+                    logs.add(Json.write(read(site.shell(member.node()), log.get(), member.name(), since)));
                 }
             }
         }
@@ -73,7 +73,7 @@ public final class ServerLogs {
             return List.of();
         }
         return Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                .map(line -> Codec.read(ServerLog.class, line))
+                .map(line -> Json.read(ServerLog.class, line))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.check.Quantities;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Codec;
+import muster.engine.json.Json;
 
 /**
  * Converts a timeline to the log format of ShiViz: a regular expression for the lines, an empty line, and two lines for each event. The
@@ -34,7 +34,7 @@ public final class ShivizLog {
             latest.put(host, clock);
             long at = event.at().toNanos() - timeline.zeroNanos();
             log.append("%s %s\n%s %s\n"
-                    .formatted(Quantities.moment(at), ForeignText.line(event.text()), host, Codec.write(clock)));
+                    .formatted(Quantities.moment(at), ForeignText.line(event.text()), host, Json.write(clock)));
         }
         return log.toString();
     }

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.TraceContext;
+import muster.engine.json.StoredNames;
 
 /** Creates the spans for a sample of the calls. The calls to each member have a common parent span. */
 final class CallSpans {
@@ -57,7 +57,7 @@ final class CallSpans {
     }
 
     private SpanDraft call(String store, Operation op) {
-        String kind = Codec.kebab(op.kind().name()).replace('-', ' ');
+        String kind = StoredNames.kebab(op.kind().name()).replace('-', ' ');
         SpanDraft draft = new SpanDraft(
                         "call %s %d".formatted(store, op.id()),
                         "%s %s".formatted(kind, op.key()),

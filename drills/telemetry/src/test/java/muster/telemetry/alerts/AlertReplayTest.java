@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.MetricScrape;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Report;
 import muster.engine.report.SampleEvidence;
 import muster.telemetry.PrometheusServer;
@@ -58,7 +58,7 @@ final class AlertReplayTest {
                 for (String member : List.of("m1", "m2", "m3")) {
                     long at = Duration.ofSeconds(second).toNanos();
                     boolean up = !member.equals("m2") || second < 5 || second > 20;
-                    log.add(Codec.write(new MetricScrape(
+                    log.add(Json.write(new MetricScrape(
                             member, at, at, up, up ? Map.of("requests_total", second * 10.0) : Map.of(), List.of())));
                 }
             }

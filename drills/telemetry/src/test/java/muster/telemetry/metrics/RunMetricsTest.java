@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import muster.engine.history.ChecksummedLog;
-import muster.engine.history.Codec;
 import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.Interval;
 import muster.engine.history.MetricScrape;
 import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.engine.report.Reporter;
@@ -90,7 +90,7 @@ final class RunMetricsTest {
 
     private static String scrape(long second, boolean up, Map<String, Double> changed) {
         long at = Duration.ofSeconds(second).toNanos();
-        return Codec.write(new MetricScrape("m1", at, at, up, changed, List.of()));
+        return Json.write(new MetricScrape("m1", at, at, up, changed, List.of()));
     }
 
     /** A run with writes at random times, some of them overlapping, and a killed leader. */

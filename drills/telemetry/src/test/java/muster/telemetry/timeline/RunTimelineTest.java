@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.history.Codec;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.Interval;
 import muster.engine.history.ServerLog;
+import muster.engine.json.Json;
 import muster.engine.report.SampleEvidence;
 import muster.telemetry.timeline.EventTimeline.Item;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +108,7 @@ class RunTimelineTest {
             int index = i;
             assertThat(timeline.events().get(i).after()).allMatch(cause -> cause < index);
         }
-        assertThat(Codec.read(EventTimeline.class, Codec.write(timeline))).isEqualTo(timeline);
+        assertThat(Json.read(EventTimeline.class, Json.write(timeline))).isEqualTo(timeline);
     }
 
     @Test

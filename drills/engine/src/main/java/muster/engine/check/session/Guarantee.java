@@ -1,6 +1,6 @@
 package muster.engine.check.session;
 
-import muster.engine.history.Codec;
+import muster.engine.json.StoredNames;
 
 /**
  * A guarantee that holds for a client within its own session, whichever servers answer (Terry et al., "Session Guarantees for Weakly
@@ -18,6 +18,6 @@ public enum Guarantee {
 
     /** The guarantee's name: {@code read-your-writes}. */
     public String id() {
-        return Codec.kebab(name());
+        return StoredNames.kebab(name());
     }
 }

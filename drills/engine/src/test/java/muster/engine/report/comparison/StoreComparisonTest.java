@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.Codec;
 import muster.engine.history.Interval;
 import muster.engine.history.Prediction;
+import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.SampleEvidence;
@@ -103,9 +103,9 @@ class StoreComparisonTest {
                 List.of(
                         lane("p1", new Findings.RolePeriod(0, 12 * SECOND, "leader", 1)),
                         lane("p2", new Findings.RolePeriod(0, 12 * SECOND, "leader", 2))),
-                Codec.read(
+                Json.read(
                         Findings.WriteCounts.class,
-                        Codec.write(sample.writeCounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
+                        Json.write(sample.writeCounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
 
         StoreComparison.Round round = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", split)))
@@ -150,7 +150,7 @@ class StoreComparisonTest {
         StoreComparison comparison =
                 StoreComparison.of("postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", sample)));
 
-        assertThat(Codec.read(StoreComparison.class, Codec.writeIndented(comparison)))
+        assertThat(Json.read(StoreComparison.class, Json.writeIndented(comparison)))
                 .isEqualTo(comparison);
     }
 
@@ -249,6 +249,6 @@ class StoreComparisonTest {
     }
 
     private static Findings with(Findings findings, Record part, Record replacement) {
-        return Codec.read(Findings.class, Codec.write(findings).replace(Codec.write(part), Codec.write(replacement)));
+        return Json.read(Findings.class, Json.write(findings).replace(Json.write(part), Json.write(replacement)));
     }
 }

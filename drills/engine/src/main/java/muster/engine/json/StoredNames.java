@@ -1,28 +1,15 @@
-package muster.engine.history;
+package muster.engine.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.lang.reflect.RecordComponent;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
 
 /**
  * The names of types, fields and constants in files and in JSON output. They are part of the file format. A renamed class, component or
  * constant keeps its stored name through a Jackson annotation.
  */
 public final class StoredNames {
-
-    /** Cached per type, because status samples contain constants and are written many times a second. */
-    private static final ClassValue<Map<Object, String>> CONSTANTS = new ClassValue<>() {
-        @Override
-        protected Map<Object, String> computeValue(Class<?> type) {
-            return Stream.of(Objects.requireNonNull(type.getEnumConstants()))
-                    .collect(Collectors.toUnmodifiableMap(constant -> constant, constant -> read((Enum<?>) constant)));
-        }
-    };
 
     private StoredNames() {}
 
@@ -47,27 +34,22 @@ public final class StoredNames {
 
     /** Returns the name of a constant: the value of {@link JsonProperty}, or else the constant's name in lower case with hyphens. */
     public static String of(Enum<?> constant) {
-        return Objects.requireNonNull(
-                CONSTANTS.get(constant.getDeclaringClass()).get(constant));
-    }
-
-    private static String read(Enum<?> constant) {
         try {
             JsonProperty name =
                     constant.getDeclaringClass().getField(constant.name()).getAnnotation(JsonProperty.class);
-            return name == null ? Codec.kebab(constant.name()) : name.value();
+            return name == null ? kebab(constant.name()) : name.value();
         } catch (NoSuchFieldException e) {
             throw new IllegalStateException("the constant " + constant + " has no field", e);
         }
     }
 
-    /** Finds a constant by its stored name; null if the type has none. */
-    static @Nullable Object constant(Class<?> type, Object name) {
-        for (Map.Entry<Object, String> each : CONSTANTS.get(type).entrySet()) {
-            if (each.getValue().equals(name)) {
-                return each.getKey();
-            }
-        }
-        return null;
+    /** Converts the name of a constant to its form in files: lower case with hyphens. */
+    public static String kebab(String name) {
+        return name.replace('_', '-').replaceAll("([a-z0-9])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
+    }
+
+    /** Continues a sentence that begins with the place of a record whose {@link FormatVersion} is too new. */
+    static String newerFormat(long found, int known) {
+        return "has format %d, written by a newer Muster; this one reads up to %d".formatted(found, known);
     }
 }

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.fault.Ledger;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 
-class CodecTest {
+class JsonTest {
 
     /** One event of each kind. Add a line to {@code events-1.jsonl} for each new kind; never change its existing lines. */
     private static List<Event> events() {
@@ -65,26 +66,26 @@ class CodecTest {
                 .as("every kind of event is tried")
                 .containsExactlyInAnyOrder(kinds());
         for (Event event : events) {
-            assertThat(Codec.read(Event.class, Codec.write(event))).isEqualTo(event);
-            assertThat(Codec.read(Event.class, Codec.writeIndented(event))).isEqualTo(event);
-            assertThat(Codec.write(event)).doesNotContain("\n");
+            assertThat(Json.read(Event.class, Json.write(event))).isEqualTo(event);
+            assertThat(Json.read(Event.class, Json.writeIndented(event))).isEqualTo(event);
+            assertThat(Json.write(event)).doesNotContain("\n");
         }
     }
 
     @Test
     void everyEvent_isReadFromVersion1File() throws IOException {
-        assertThat(recorded("events-1.jsonl").map(line -> Codec.read(Event.class, line)))
+        assertThat(recorded("events-1.jsonl").map(line -> Json.read(Event.class, line)))
                 .containsExactlyElementsOf(events());
     }
 
     @Test
     void newerFormat_isRefused() {
-        assertThatThrownBy(() -> Codec.read(Ledger.Line.class, "{\"is\":\"intent\",\"format\":2}"))
+        assertThatThrownBy(() -> Json.read(Ledger.Line.class, "{\"is\":\"intent\",\"format\":2}"))
                 .hasMessageContaining("format 2, written by a newer Muster");
     }
 
     private static Stream<String> recorded(String name) throws IOException {
-        try (InputStream lines = Objects.requireNonNull(CodecTest.class.getResourceAsStream(name))) {
+        try (InputStream lines = Objects.requireNonNull(JsonTest.class.getResourceAsStream(name))) {
             return new String(lines.readAllBytes(), StandardCharsets.UTF_8).lines();
         }
     }
@@ -105,7 +106,7 @@ class CodecTest {
 
     @Test
     void everySampleKind_isReadFromVersion1File() throws IOException {
-        assertThat(recorded("samples-1.jsonl").map(line -> Codec.read(StatusSample.class, line)))
+        assertThat(recorded("samples-1.jsonl").map(line -> Json.read(StatusSample.class, line)))
                 .extracting(StatusSample::response)
                 .containsExactlyElementsOf(samples());
     }
@@ -114,16 +115,18 @@ class CodecTest {
     void everySampleKind_survivesRoundTrip() {
         for (StatusSample.Response response : samples()) {
             StatusSample sample = new StatusSample("m1", 5, 6, response);
-            assertThat(Codec.read(StatusSample.class, Codec.write(sample))).isEqualTo(sample);
+            assertThat(Json.read(StatusSample.class, Json.write(sample))).isEqualTo(sample);
         }
     }
 
     @Test
     void invalidValue_isRefusedWithReason() {
         refused("{\"fromNanos\":1}", "Interval.toNanos is missing");
-        refused("{\"fromNanos\":1,\"toNanos\":2,\"more\":3}", "unknown field [more]");
+        refused("{\"fromNanos\":1,\"toNanos\":2,\"more\":3}", "Interval.more is an unknown field");
         refused("{\"fromNanos\":1,\"toNanos\":\"2\"}", "Interval.toNanos is not a valid long");
         refused("{\"fromNanos\":2,\"toNanos\":1}", "a span from 2 to 1");
+        refused("{\"fromNanos\":1,\"toNanos\":2.5}", "Interval.toNanos is not a valid long");
+        refused("{\"fromNanos\":1,\"toNanos\":null}", "Interval.toNanos is missing");
         refused("[1]", "Interval is not an object");
         refused("{\"fromNanos\":", "invalid JSON");
         refused("", "the text is empty");
@@ -133,7 +136,7 @@ class CodecTest {
     void read_neverQuotesInvalidInput() {
         for (String json :
                 List.of("{\n\"fromNanos\":secret}", "{\"fromNanos\":\"secret\",\"toNanos\":2}", "[\"secret\"]")) {
-            assertThatThrownBy(() -> Codec.read(Interval.class, json))
+            assertThatThrownBy(() -> Json.read(Interval.class, json))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageMatching(
                             "invalid JSON at line 2, column .*|Interval.fromNanos is not a valid long|Interval is not an object")
@@ -142,14 +145,33 @@ class CodecTest {
     }
 
     @Test
+    void errorInList_namesTheElement() {
+        String pauses = Json.write(new Event.PausesMeasured(10, 3, List.of(new Event.Pause(5, 7))));
+
+        assertThatThrownBy(() -> Json.read(Event.class, pauses.replace("[", "[null,")))
+                .hasMessageMatching("Event\\.\\w+\\[0] is missing");
+        assertThatThrownBy(() -> Json.read(Event.class, pauses.replace(":7", ":true")))
+                .hasMessageMatching("Event\\.\\w+\\[0]\\.\\w+ is not a valid long");
+    }
+
+    @Test
+    void variant_keepsItsNameWhereTheTypeIsErased() {
+        String ended = Json.write(new Event.RunEnded());
+
+        assertThat(ended).startsWith("{\"is\":");
+        assertThat(Json.write(List.of(new Event.RunEnded()))).isEqualTo("[" + ended + "]");
+        assertThat(Json.read(Event.RunEnded.class, ended)).isEqualTo(new Event.RunEnded());
+    }
+
+    @Test
     void unknownVariant_isRefused() {
-        assertThatThrownBy(() -> Codec.read(Event.class, "{\"is\":\"exploded\"}"))
+        assertThatThrownBy(() -> Json.read(Event.class, "{\"is\":\"exploded\"}"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no Event is called exploded");
+                .hasMessageContaining("Event is of the unknown kind exploded");
     }
 
     private static void refused(String json, String text) {
-        assertThatThrownBy(() -> Codec.read(Interval.class, json))
+        assertThatThrownBy(() -> Json.read(Interval.class, json))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(text);
     }

@@ -1,4 +1,4 @@
-package muster.engine.history;
+package muster.engine.json;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The version of a file format. It belongs on the record that starts a file, or that makes up one line of it. {@link Codec} writes it as
+ * The version of a file format. It belongs on the record that starts a file, or that makes up one line of it. {@link Json} writes it as
  * {@code "format"} and refuses a higher one. A value without it has version 1.
  */
 @Target(ElementType.TYPE)
