@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuite name="etcd-leader-kill" tests="8" failures="0" errors="0" skipped="0" time="27.603" timestamp="2026-12-25T19:33:25" hostname="lab">
+<testsuite name="etcd-leader-kill" tests="8" failures="0" errors="0" skipped="0" time="28.036" timestamp="2026-12-26T02:19:32" hostname="lab">
   <properties>
-    <property name="run" value="etcd-leader-kill/2026-12-25T19-33-25Z"/>
+    <property name="run" value="etcd-leader-kill/2026-12-26T02-19-32Z"/>
     <property name="servers" value="etcd 3.4.23"/>
     <property name="muster" value="0.1.0-SNAPSHOT"/>
     <property name="exit" value="0"/>
@@ -22,6 +22,6 @@
   </testcase>
   <testcase name="run-ended-in-order" classname="muster.etcd-leader-kill" time="0">
   </testcase>
-  <system-out>For 971 ms nothing could be written; every acknowledged write survived.</system-out>
+  <system-out>For 1.21 s nothing could be written; every acknowledged write survived.</system-out>
   <system-err></system-err>
 </testsuite>

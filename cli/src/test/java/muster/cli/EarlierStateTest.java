@@ -40,6 +40,15 @@ class EarlierStateTest {
     }
 
     @Test
+    void returnOfRedundancy_isAlsoCountedFromTheInjection() throws Exception {
+        Typed.muster(state, Map.of(), "report", RecordedState.ETCD_RUN);
+
+        assertThat(findings(RecordedState.ETCD_RUN).verdicts())
+                .extracting(Findings.CheckResult::measured)
+                .contains("at 8.144 s, 3.867 s after the injection");
+    }
+
+    @Test
     void openFault_isFoundWithItsRecoveryScript() {
         List<Ledger.Intent> open = Ledger.openIn(new StateFolder(state).ledger());
         assertThat(open).singleElement().satisfies(intent -> {
@@ -56,14 +65,14 @@ class EarlierStateTest {
         assertThat(typed.out()).contains("\"home\"", "\"hosts\"", "09:00-17:00", "https://10.0.0.1:2379");
     }
 
-    /** Each check with its verdict and figure; sentences may change, and one check was renamed. */
+    /** Each check with its verdict and figure; sentences may change, one check was renamed, and one has gained a second figure. */
     private static List<String> verdicts(Findings findings) {
         return findings.verdicts().stream()
                 .map(judged -> "%s %s %s"
                         .formatted(
                                 FaultEffective.isNamed(judged.check()) ? "fault-effective" : judged.check(),
                                 judged.verdict(),
-                                judged.measured()))
+                                judged.measured().replaceFirst(", \\S+ s after the injection$", "")))
                 .toList();
     }
 

@@ -40,8 +40,12 @@ public record RedundancyReturns() implements Check {
             return new Verdict.Undecided("not measured", "The run ended before it waited for redundancy.");
         }
         Event.RedundancyReached last = reached.getLast();
-        return IncompleteRun.judged(
-                evidence,
-                new Verdict.Holds("at " + Quantities.moment(last.reached().toNanos()), "%s.".formatted(last.text())));
+        long at = last.reached().toNanos();
+        // The phases of a report count from the injection, and the other checks from the start of the run.
+        String measured = "at " + Quantities.moment(at)
+                + evidence.faultWindow()
+                        .map(fault -> ", %s after the injection".formatted(Quantities.moment(at - fault.fromNanos())))
+                        .orElse("");
+        return IncompleteRun.judged(evidence, new Verdict.Holds(measured, "%s.".formatted(last.text())));
     }
 }
