@@ -94,8 +94,10 @@ in_m2 'delete table inet byhand'
 within 20 summary 'healthy, tolerates 1 more'
 
 # Kills a member from outside while Muster only observes.
+observing() { grep -qs '"is":"step-began"' "$MUSTER_STATE_HOME"/runs/observe/*/journal.jsonl; }
 (
-    sleep 6
+    within 60 observing
+    sleep 2
     pid=$("$muster" lab status -o json | sed -n 's/.*"pid" : \([0-9]*\).*/\1/p' | head -n 1)
     kill -9 "$pid"
 ) &

@@ -66,5 +66,15 @@ rm "$lab/broken"
 run "$muster" heal
 check "it is healed once the heal works" ended 0
 
+: >"$lab/broken"
+rm -r "$MUSTER_STATE_HOME/runs"
+"$muster" run "$scratch/cut-short.yaml" >"$scratch/out" 2>"$scratch/err" &
+# A folder in the place of the report makes it unwritable, also for root.
+block_report() { for run in "$MUSTER_STATE_HOME"/runs/cut-short/2*; do [ -d "$run" ] && mkdir -p "$run/report.json/x"; done; }
+within 60 block_report
+wait $!
+code=$?
+check "an open fault outranks a report that cannot be written" all 'ended 4' 'on_stderr "next: muster heal"' '! printed "^NOT RECOVERED"'
+
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]
