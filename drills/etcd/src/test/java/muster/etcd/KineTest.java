@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
+import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
@@ -75,7 +77,7 @@ final class KineTest {
         assertThatThrownBy(() ->
                         new Planner(ScriptedSite.working(1)).plan(quorumLoss(), new LeadershipView(List.of(sample))))
                 .isInstanceOf(UserException.class)
-                .hasMessageStartingWith("n1 is kine, not etcd: it has no leader and no quorum to lose");
+                .satisfies(error(EngineError.CLUSTER_UNHEALTHY).containing("reason", "n1 is kine, not etcd"));
     }
 
     private static Drill quorumLoss() {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.kubernetes.error.KubernetesError;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +44,10 @@ final class KubeconfigTest {
         return Files.writeString(folder.resolve("kube config"), text);
     }
 
-    private static void refused(Path file, @Nullable String context, String text, String next) {
+    private static void refused(Path file, @Nullable String context, ExpectedError expected, String next) {
         assertThatThrownBy(() -> Kubeconfig.read(file, context))
                 .isInstanceOfSatisfying(UserException.class, refusal -> {
-                    assertThat(refusal).hasMessageContaining(text);
+                    assertThat(refusal).satisfies(expected);
                     assertThat(refusal.remedy()).contains(next);
                 });
     }
@@ -62,18 +63,28 @@ final class KubeconfigTest {
 
     @Test
     void missingContext_isRefusedWithExistingNames() throws IOException {
-        refused(write(TWO.formatted("")), "porduction", "has no context called porduction", "prod, staging");
+        refused(
+                write(TWO.formatted("")),
+                "porduction",
+                error(KubernetesError.KUBECONFIG_INCOMPLETE).with("field", "context called porduction"),
+                "prod, staging");
     }
 
     @Test
     void missingOrInvalidFile_isRefused() throws IOException {
-        refused(folder.resolve("none"), null, "does not exist", "--kubeconfig");
+        refused(folder.resolve("none"), null, error(KubernetesError.NO_SUCH_FILE), "--kubeconfig");
         refused(
                 write("just a text"),
                 null,
-                "kube config:1: the kubeconfig has an unexpected value here",
+                error(KubernetesError.KUBECONFIG_INVALID)
+                        .with("line", "1")
+                        .with("problem", "has an unexpected value here"),
                 "new kubeconfig");
-        refused(write("{}"), "x", "has no context called x", "kubectl config view");
+        refused(
+                write("{}"),
+                "x",
+                error(KubernetesError.KUBECONFIG_INCOMPLETE).with("field", "context called x"),
+                "kubectl config view");
     }
 
     static Stream<Arguments> damaged() {
@@ -129,14 +140,24 @@ final class KubeconfigTest {
     void read_refusesInvalidServerAddress() throws IOException {
         Path file = write(TWO.formatted("").replace("https://10.0.0.1:6443", "https://secret:secret@x y"));
 
-        refused(file, null, "kube config:4: the kubeconfig has no server address here", "new kubeconfig");
+        refused(
+                file,
+                null,
+                error(KubernetesError.KUBECONFIG_INVALID)
+                        .with("line", "4")
+                        .with("problem", "has no server address here"),
+                "new kubeconfig");
     }
 
     @Test
     void expiredClientCertificate_isRefusedBeforeConnecting() throws Exception {
         String data = base64(certificate("-3d"));
         Path file = write(TWO.formatted(", client-certificate-data: " + data));
-        refused(file, "prod", "has expired at", "new kubeconfig");
+        refused(
+                file,
+                "prod",
+                error(KubernetesError.KUBECONFIG_INVALID).containing("problem", "has expired at"),
+                "new kubeconfig");
     }
 
     private static String base64(Path file) throws IOException {

@@ -157,7 +157,7 @@ final class EtcdDiskFullTest {
         assertThat(Lab.up(folder, LabSpec.USUAL, true, text -> {}).already()).isTrue();
         assertThatThrownBy(() -> Lab.up(folder, LabSpec.USUAL.with(DiskLimit.USUAL), true, text -> {}))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("512 MiB of disk each")
+                .satisfies(error(LabError.LAB_HAS_ANOTHER_SHAPE).containing("requested", "512 MiB of disk each"))
                 .extracting(e -> ((UserException) e).remedy())
                 .isEqualTo("muster lab down && muster lab up --etcd 3 --timers stock --disk-limit 512M");
     }

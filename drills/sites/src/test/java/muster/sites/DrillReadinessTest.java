@@ -1,5 +1,6 @@
 package muster.sites;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,10 +14,12 @@ import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.SiteServer;
+import muster.sites.error.SiteError;
 import org.junit.jupiter.api.Test;
 
 /** The requirements for a cluster's servers before a drill. */
@@ -26,31 +29,39 @@ class DrillReadinessTest {
 
     @Test
     void missingTool_isRefused() {
-        demand("now %d\nuser 0\nlacks nft".formatted(now), new Target.Leader(), "n1 lacks nft");
+        refused(
+                "now %d\nuser 0\nlacks nft".formatted(now),
+                new Target.Leader(),
+                error(SiteError.PROGRAM_MISSING).with("node", "n1").with("programs", "nft"));
     }
 
     @Test
     void nonRootLogin_isRefused() {
-        demand("now %d\nuser 1000".formatted(now), new Target.Leader(), "the login on n1 has user ID 1000");
+        refused(
+                "now %d\nuser 1000".formatted(now),
+                new Target.Leader(),
+                error(SiteError.ROOT_NEEDED).with("node", "n1").with("user", "1000"));
     }
 
     @Test
     void quorumLoss_requiresARecentSnapshot() {
         String none = "now %d\nuser 0".formatted(now);
-        String text = "a-drill causes quorum loss, and home has no etcd snapshot from the last 24 hours";
 
-        demand(none, new Target.QuorumOfMembers(), text);
-        demand(none, new Target.Every(), text);
-        demand(aged(Duration.ofHours(30)), new Target.Every(), text + ": the newest is 30 h old, on n1");
+        refused(none, new Target.QuorumOfMembers(), error(SiteError.NO_SNAPSHOT));
+        refused(none, new Target.Every(), error(SiteError.NO_SNAPSHOT));
+        refused(
+                aged(Duration.ofHours(30)),
+                new Target.Every(),
+                error(SiteError.NO_SNAPSHOT).with("newest", ": the newest is 30 h old, on n1"));
         assertThatCode(() -> ready(aged(Duration.ofHours(7))).require(drill(new Target.Every())))
                 .doesNotThrowAnyException();
         assertThatCode(() -> ready(none).require(drill(new Target.Leader()))).doesNotThrowAnyException();
     }
 
-    private static void demand(String output, Target target, String text) {
+    private static void refused(String output, Target target, ExpectedError expected) {
         assertThatThrownBy(() -> ready(output).require(drill(target)))
                 .isInstanceOf(UserException.class)
-                .hasMessageStartingWith(text);
+                .satisfies(expected);
     }
 
     private String aged(Duration age) {

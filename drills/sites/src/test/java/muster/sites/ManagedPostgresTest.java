@@ -1,5 +1,6 @@
 package muster.sites;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.Fault;
 import muster.engine.fault.ProcessKill;
@@ -33,6 +35,7 @@ import muster.kubernetes.postgres.PostgresPod;
 import muster.kubernetes.site.FaultPolicy;
 import muster.kubernetes.site.PodSite;
 import muster.kubernetes.site.ServerSite;
+import muster.sites.error.SiteError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +52,10 @@ class ManagedPostgresTest {
         refused(
                 kept(PATRONI, 2),
                 drill(new ProcessKill()),
-                "db/pg is managed by Patroni; a-drill would conflict with it. Nothing was changed.",
+                error(SiteError.MANAGED_BY_OPERATOR)
+                        .with("cluster", "db/pg")
+                        .with("operator", "Patroni")
+                        .with("drill", "a-drill"),
                 "muster run patroni-switchover --site home --statefulset db/pg");
     }
 
@@ -58,7 +64,10 @@ class ManagedPostgresTest {
         refused(
                 kept(new PostgresManager(PostgresManager.Kind.OTHER, "PostgresCluster pg"), 2),
                 drill(new RequestedSwitchover()),
-                "db/pg is managed by PostgresCluster pg; a-drill would conflict with it",
+                error(SiteError.MANAGED_BY_OPERATOR)
+                        .with("cluster", "db/pg")
+                        .with("operator", "PostgresCluster pg")
+                        .with("drill", "a-drill"),
                 "see the manual of 'PostgresCluster pg'");
     }
 
@@ -67,7 +76,10 @@ class ManagedPostgresTest {
         refused(
                 kept(new PostgresManager(PostgresManager.Kind.CLOUD_NATIVE_PG, "CloudNativePG"), 2),
                 drill("patroni-switchover", new RequestedSwitchover()),
-                "db/pg is managed by CloudNativePG; patroni-switchover would conflict with it",
+                error(SiteError.MANAGED_BY_OPERATOR)
+                        .with("cluster", "db/pg")
+                        .with("operator", "CloudNativePG")
+                        .with("drill", "patroni-switchover"),
                 "muster run cnpg-switchover --site home --statefulset db/pg");
         refused(
                 kept(
@@ -75,20 +87,35 @@ class ManagedPostgresTest {
                         2,
                         "CloudNativePG is busy"),
                 drill("cnpg-switchover", new RequestedSwitchover()),
-                "CloudNativePG is busy. Drills need",
+                error(SiteError.CLUSTER_UNHEALTHY).with("reason", "CloudNativePG is busy"),
                 "muster status");
     }
 
     @Test
     void unhealthyCluster_isRefused() {
         Drill drill = drill(new RequestedSwitchover());
-        refused(kept(PATRONI, 2, "Patroni is paused"), drill, "Patroni is paused. Drills need", "muster status");
-        refused(kept(PATRONI, 1), drill, "db/pg has 1 of 2 pods running", "kubectl get pods -n db");
+        refused(
+                kept(PATRONI, 2, "Patroni is paused"),
+                drill,
+                error(SiteError.CLUSTER_UNHEALTHY).with("reason", "Patroni is paused"),
+                "muster status");
+        refused(
+                kept(PATRONI, 1),
+                drill,
+                error(SiteError.PODS_MISSING)
+                        .with("cluster", "db/pg")
+                        .with("running", "1")
+                        .with("count", "2"),
+                "kubectl get pods -n db");
     }
 
     @Test
     void drillWithoutFaults_doesNotConflictWithTheManager() {
-        refused(kept(PATRONI, 2), watching(), "no PostgreSQL credentials for db/pg", "PGUSER=postgres");
+        refused(
+                kept(PATRONI, 2),
+                watching(),
+                error(SiteError.NO_CREDENTIALS).with("cluster", "db/pg"),
+                "PGUSER=postgres");
     }
 
     @Test
@@ -96,7 +123,7 @@ class ManagedPostgresTest {
         refused(
                 kept(PATRONI, 2),
                 drill(new RequestedSwitchover()),
-                "no PostgreSQL credentials for db/pg",
+                error(SiteError.NO_CREDENTIALS).with("cluster", "db/pg"),
                 "PGUSER=postgres PGPASSWORD=$(kubectl get secret -n db secret -o jsonpath={.data.key} | base64 -d)"
                         + " muster run a-drill --site home --statefulset db/pg");
     }
@@ -116,7 +143,7 @@ class ManagedPostgresTest {
         }
     }
 
-    private void refused(ManagedCluster managed, Drill drill, String why, String next) {
+    private void refused(ManagedCluster managed, Drill drill, ExpectedError why, String next) {
         ManagedPostgres cluster = new ManagedPostgres(
                 new PodSite.PodPlace(
                         new ServerSite.Identity("home", "cluster", List.of("n1", "n2")),
@@ -129,7 +156,7 @@ class ManagedPostgresTest {
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.remedy()).contains(next))
-                .hasMessageStartingWith(why);
+                .satisfies(why);
     }
 
     private static ManagedCluster kept(PostgresManager manager, int running, String... findings) {

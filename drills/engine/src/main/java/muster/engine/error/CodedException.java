@@ -15,11 +15,6 @@ public abstract sealed class CodedException extends RuntimeException permits Use
         this.error = error;
     }
 
-    /** {@link ErrorTemplate#code()}. */
-    public String code() {
-        return error.template().code();
-    }
-
     /** The exit code of a command that ends with this error. */
     public abstract int exit();
 

@@ -31,7 +31,7 @@ public final class FileErrors {
     }
 
     /** Returns the reason in the words of strerror(3), without the file's name. */
-    static String reason(FileSystemException error) {
+    public static String reason(FileSystemException error) {
         return error.getReason() == null
                 ? REASONS.getOrDefault(error.getClass(), "File system error")
                 : error.getReason();

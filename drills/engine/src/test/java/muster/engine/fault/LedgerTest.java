@@ -75,7 +75,7 @@ class LedgerTest {
 
         assertThatThrownBy(() -> Ledger.openIn(path()))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("ledger.jsonl:1");
+                .satisfies(error(EngineError.LINE_CHANGED).with("file", path()).with("line", 1));
     }
 
     @Test

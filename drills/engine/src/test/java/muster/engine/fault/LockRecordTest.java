@@ -1,10 +1,12 @@
 package muster.engine.fault;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +26,7 @@ class LockRecordTest {
 
         assertThatThrownBy(() -> SiteLock.take(site, "another", held("theirs")))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("another drill runs here");
+                .satisfies(error(EngineError.SITE_LOCKED));
         SiteLock next = SiteLock.take(site, "the next", held);
 
         assertThat(killed.renew(Thread::startVirtualThread))
@@ -76,7 +78,7 @@ class LockRecordTest {
 
         assertThatThrownBy(() -> SiteLock.take(site, "a drill", held("ours")))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining(folder.resolve("ours").toString());
+                .satisfies(error(EngineError.LOCK_UNREADABLE).with("file", folder.resolve("ours")));
     }
 
     private LockRecord held(String name) {

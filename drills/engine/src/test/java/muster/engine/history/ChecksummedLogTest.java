@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +86,7 @@ class ChecksummedLogTest {
                     assertThatThrownBy(() -> ChecksummedLog.read(file))
                             .as("byte %d, bit %d", at, bit)
                             .isInstanceOf(UserException.class)
-                            .hasMessageContaining(file + ":");
+                            .satisfies(error(EngineError.LINE_CHANGED).with("file", file));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package muster.engine.run;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Evidence;
@@ -110,7 +112,7 @@ class RealRunTest {
             assertThatThrownBy(run::evidence)
                     .as("byte %d", at)
                     .isInstanceOf(UserException.class)
-                    .hasMessageContaining(run.journal() + ":");
+                    .satisfies(error(EngineError.LINE_CHANGED).with("file", run.journal()));
         }
         TestFile.replace(run.journal(), flipped(journalBytes, journalBytes.length - 1, 0));
         assertThat(run.evidence().doubts()).isNotEmpty();
@@ -123,7 +125,7 @@ class RealRunTest {
             assertThatThrownBy(() -> Ledger.openIn(ledger))
                     .as("byte %d", at)
                     .isInstanceOf(UserException.class)
-                    .hasMessageContaining("ledger.jsonl:");
+                    .satisfies(error(EngineError.LINE_CHANGED).with("file", ledger));
         }
     }
 

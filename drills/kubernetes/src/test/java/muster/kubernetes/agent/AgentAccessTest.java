@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
@@ -59,25 +60,28 @@ final class AgentAccessTest {
                 .formatted(node, state);
     }
 
-    private void operators(String node, String text, String next) {
+    private void refused(String node, ExpectedError expected, String next) {
         assertThatThrownBy(() -> access.shell(node).run(ShellCommand.script("true"), Duration.ofSeconds(5)))
-                .isInstanceOfSatisfying(UserException.class, refused -> {
-                    assertThat(refused).hasMessageContaining(text);
-                    assertThat(refused.remedy()).contains(next);
+                .isInstanceOfSatisfying(UserException.class, refusal -> {
+                    assertThat(refusal).satisfies(expected);
+                    assertThat(refusal.remedy()).contains(next);
                 });
     }
 
     @Test
     void noAgents_errorNamesInstallCommand() {
         pods();
-        operators("n1", "no node agent is installed", "kubectl apply -k k8s-manifests/node-agent");
+        refused("n1", error(KubernetesError.NO_AGENT), "kubectl apply -k k8s-manifests/node-agent");
     }
 
     @Test
     void nodeWithoutAgent_errorNamesNodesThatHaveOne() {
         pods(pod("n2", "{\"phase\":\"Running\"}"), pod("n3", "{\"phase\":\"Running\"}"));
-        operators("n1", "n1 has no node agent; there is one on n2, n3", "kubectl get pods -n muster-agent");
-        operators("n1; reboot", "is not a valid node name", "kubectl get nodes");
+        refused(
+                "n1",
+                error(KubernetesError.NO_AGENT_ON_NODE).with("node", "n1").with("nodes", "n2, n3"),
+                "kubectl get pods -n muster-agent");
+        refused("n1; reboot", error(KubernetesError.INVALID_NODE_NAME), "kubectl get nodes");
     }
 
     @Test
@@ -96,10 +100,10 @@ final class AgentAccessTest {
     @Test
     void missingPermission_errorNamesRequiredAccount() {
         api.forbids(PODS);
-        operators("n1", "may not run commands in the node agents", "muster-drill");
+        refused("n1", error(KubernetesError.AGENT_EXEC_FORBIDDEN), "muster-drill");
         oneAgent();
         api.forbids(PODS + "/agent-n1/exec");
-        operators("n1", "may not run commands in the node agents", "muster-drill");
+        refused("n1", error(KubernetesError.AGENT_EXEC_FORBIDDEN), "muster-drill");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.kubernetes.agent;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import muster.engine.error.UserException;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.ManifestFiles;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.ssh.SshAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -144,7 +146,8 @@ final class AgentShellTest extends ShellContract {
     void nodeWithoutAgent_errorNamesNodesThatHaveOne() {
         assertThatThrownBy(() -> access.shell("no-such-node").run(ShellCommand.script("true"), AMPLE))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("no-such-node has no node agent; there is one on")
-                .hasMessageContaining(node());
+                .satisfies(error(KubernetesError.NO_AGENT_ON_NODE)
+                        .with("node", "no-such-node")
+                        .containing("nodes", node()));
     }
 }

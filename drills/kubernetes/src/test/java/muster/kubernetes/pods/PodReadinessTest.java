@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
@@ -29,7 +30,7 @@ class PodReadinessTest {
     void twoPrimaries_remedyIsReconcile() {
         refused(
                 server("a-1", "7", StatusSample.Role.LEADER, "a-1", 4),
-                "a-0 and a-1 are both primary",
+                error(KubernetesError.SPLIT_BRAIN).with("servers", "a-0 and a-1"),
                 "muster reconcile --site home");
     }
 
@@ -37,7 +38,7 @@ class PodReadinessTest {
     void standbyWithoutPrimary_isRefused() {
         refused(
                 server("a-1", "7", StatusSample.Role.NO_LEADER, null, 3),
-                "a-1 is a standby without a primary",
+                error(KubernetesError.STANDBY_WITHOUT_PRIMARY).with("standby", "a-1"),
                 "kubectl logs");
     }
 
@@ -45,7 +46,11 @@ class PodReadinessTest {
     void standbyOnOldTimeline_isRefused() {
         refused(
                 server("a-1", "7", StatusSample.Role.FOLLOWER, "a-0", 2),
-                "a-1 is on timeline 2, and its primary a-0 on 3",
+                error(KubernetesError.ANOTHER_TIMELINE)
+                        .with("standby", "a-1")
+                        .with("timeline", "2")
+                        .with("primary", "a-0")
+                        .with("primaryTimeline", "3"),
                 "kubectl logs");
     }
 
@@ -53,7 +58,9 @@ class PodReadinessTest {
     void serverOfAnotherCluster_isRefused() {
         refused(
                 server("a-1", "8", StatusSample.Role.NO_LEADER, null, 3),
-                "a-1 belongs to a different cluster than a-0",
+                error(KubernetesError.ANOTHER_SYSTEM_IDENTIFIER)
+                        .with("standby", "a-1")
+                        .with("primary", "a-0"),
                 "delete its claim");
     }
 
@@ -61,7 +68,7 @@ class PodReadinessTest {
     void unresponsiveServer_isRefusedWithItsError() {
         refused(
                 new StatusSample("a-1", 0, 1, new StatusSample.TimedOut("no answer within 3000 ms")),
-                "a-1 does not answer as PostgreSQL: no answer",
+                error(KubernetesError.POSTGRES_UNREACHABLE).with("member", "a-1"),
                 "kubectl logs");
     }
 
@@ -98,12 +105,12 @@ class PodReadinessTest {
                         .with("field", "used_bytes"));
     }
 
-    private static void refused(StatusSample standby, String why, String next) {
+    private static void refused(StatusSample standby, ExpectedError why, String next) {
         assertThatThrownBy(() -> PodReadiness.require(new LeadershipView(List.of(PRIMARY, standby)), "home"))
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.remedy()).contains(next))
-                .hasMessageContaining(why);
+                .satisfies(why);
     }
 
     private static StatusSample server(

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.error.ClusterException;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
@@ -56,21 +57,23 @@ class PodSearchTest {
     @Test
     void missingSet_remedyAppliesItsManifest() {
         refused(
-                "there is no StatefulSet postgres in the namespace muster-postgres",
+                error(KubernetesError.UNKNOWN_STATEFULSET)
+                        .with("name", "postgres")
+                        .with("namespace", "muster-postgres"),
                 "kubectl apply -k k8s-manifests/postgres");
     }
 
     @Test
     void forbiddenNamespace_isRefusedWithRequiredRole() {
         api.says(SETS, 403, "{\"kind\":\"Status\",\"code\":403,\"reason\":\"Forbidden\",\"message\":\"no\"}");
-        refused("may not read StatefulSets and pods of the namespace muster-postgres", "look.yaml");
+        refused(error(KubernetesError.POD_LIST_FORBIDDEN).with("namespace", "muster-postgres"), "look.yaml");
     }
 
     @Test
     void setWithoutSupervisor_isRefused() {
         set("\"app\":\"db\"");
         refused(
-                "muster-postgres/postgres was not created from Muster's manifests",
+                error(KubernetesError.FOREIGN_STATEFULSET).with("statefulSet", "muster-postgres/postgres"),
                 "kubectl apply -k k8s-manifests/postgres");
     }
 
@@ -81,7 +84,9 @@ class PodSearchTest {
                 "cnpg.io/instanceRole":"primary"}},"spec":{"nodeName":"n1","containers":[]},"status":{"phase":"Running"}}
                 """);
         refused(
-                "muster-postgres/postgres is managed by CloudNativePG",
+                error(KubernetesError.MANAGED_BY_OPERATOR)
+                        .with("cluster", "muster-postgres/postgres")
+                        .with("operator", "CloudNativePG"),
                 "muster run cnpg-switchover --site NAME --statefulset muster-postgres/postgres");
     }
 
@@ -132,13 +137,20 @@ class PodSearchTest {
                 {"metadata":{"name":"shop-1","namespace":"db","labels":{"cnpg.io/cluster":"shop"}},
                 "spec":{"nodeName":"n1","containers":[]},"status":{"phase":"Running"}}
                 """);
-        refused("; there is db/shop, managed by CloudNativePG", "--statefulset NAMESPACE/NAME");
+        refused(
+                error(KubernetesError.UNKNOWN_STATEFULSET)
+                        .with("others", "; there is db/shop, managed by CloudNativePG"),
+                "--statefulset NAMESPACE/NAME");
     }
 
     @Test
     void setOfAnotherVersion_isRefused() {
         set("\"muster/supervisor\":\"7\"");
-        refused("muster/supervisor=7", "kubectl apply -k k8s-manifests/postgres");
+        refused(
+                error(KubernetesError.EARLIER_STATEFULSET)
+                        .with("label", "muster/supervisor")
+                        .with("version", "7"),
+                "kubectl apply -k k8s-manifests/postgres");
     }
 
     @Test
@@ -147,14 +159,20 @@ class PodSearchTest {
         pods(
                 pod("postgres-0", "owner", RUNNING),
                 pod("postgres-1", "owner", "{\"waiting\":{\"reason\":\"ImagePullBackOff\"}}"));
-        refused("postgres-1 does not run: ImagePullBackOff", "kubectl get pods -n muster-postgres");
+        refused(
+                error(KubernetesError.POD_NOT_RUNNING).with("pod", "postgres-1").with("reason", "ImagePullBackOff"),
+                "kubectl get pods -n muster-postgres");
     }
 
     @Test
     void singlePod_isRefused() {
         set("\"muster/supervisor\":\"1\"");
         pods(pod("postgres-0", "owner", RUNNING));
-        refused("muster-postgres/postgres has one pod", "kubectl get pods");
+        refused(
+                error(KubernetesError.NO_STANDBY)
+                        .with("statefulSet", "muster-postgres/postgres")
+                        .with("pods", "one pod"),
+                "kubectl get pods");
     }
 
     @Test
@@ -164,7 +182,7 @@ class PodSearchTest {
         api.close();
         assertThatThrownBy(() -> new PodSearch(new ApiServers(kubeconfig, List.of(nobody))).find(PodSet.USUAL))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageContaining(nobody.toString());
+                .satisfies(error(KubernetesError.PODS_UNREADABLE).containing("reason", nobody.toString()));
     }
 
     @Test
@@ -178,12 +196,12 @@ class PodSearchTest {
         }
     }
 
-    private void refused(String why, String next) {
+    private void refused(ExpectedError why, String next) {
         assertThatThrownBy(() -> search.find(PodSet.USUAL))
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.remedy()).contains(next))
-                .hasMessageContaining(why);
+                .satisfies(why);
     }
 
     private static final String RUNNING = "{\"running\":{\"startedAt\":\"2026-11-21T10:00:00Z\"}}";

@@ -1,5 +1,6 @@
 package muster.kubernetes.recover;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import muster.engine.cluster.Shell;
 import muster.engine.error.ClusterException;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.FakeError;
 import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,10 +53,10 @@ class ServerDiscoveryTest {
         return new ServerDiscovery(access).find(List.of(names), Set.of());
     }
 
-    private static void assertRefused(ThrowingCallable call, String text, String next) {
+    private static void assertRefused(ThrowingCallable call, ExpectedError expected, String next) {
         assertThatThrownBy(call)
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining(text)
+                .satisfies(expected)
                 .satisfies(e -> assertThat(((UserException) e).remedy()).contains(next));
     }
 
@@ -72,7 +75,10 @@ class ServerDiscoveryTest {
     @Test
     void omittedVoter_isNamed() throws Exception {
         ServerDiscovery.DiscoveredCluster discovered = find("n1", "n2");
-        assertRefused(discovered::requireEveryVoter, "etcd also has the voter n3-c (10.0.0.3)", "add its server");
+        assertRefused(
+                discovered::requireEveryVoter,
+                error(KubernetesError.VOTER_UNKNOWN).with("voters", "n3-c (10.0.0.3)"),
+                "add its server");
     }
 
     @Test
@@ -88,29 +94,44 @@ class ServerDiscoveryTest {
         facts.put("n1", "unit k3s\naddresses 10.0.0.1\nauthority ca\n");
         ServerDiscovery.DiscoveredCluster discovered = find("n1", "n2", "n3");
         assertRefused(
-                discovered::requireEveryVoter, "K3s does not run on n1", "ssh n1 systemctl start --no-block k3s, wait");
+                discovered::requireEveryVoter,
+                error(KubernetesError.VOTERS_UNKNOWN).with("servers", "n1"),
+                "ssh n1 systemctl start --no-block k3s, wait");
     }
 
     @Test
     void machineWithoutK3sServer_isRefused() {
         facts.put("n2", "addresses 10.0.0.2\n");
-        assertRefused(() -> find("n1", "n2", "n3"), "n2 has no K3s server", "--lost n2");
+        assertRefused(
+                () -> find("n1", "n2", "n3"),
+                error(KubernetesError.NO_K3S_SERVER).with("host", "n2"),
+                "--lost n2");
         facts.put("n2", "unit k3s-agent\naddresses 10.0.0.2\n");
-        assertRefused(() -> find("n1", "n2", "n3"), "n2 is a K3s agent", "leave n2 out");
+        assertRefused(
+                () -> find("n1", "n2", "n3"),
+                error(KubernetesError.NODE_IS_K3S_AGENT).with("host", "n2"),
+                "leave n2 out");
     }
 
     @Test
     void otherDatastores_areRefused() {
         surveys.put("n1", "data /data\nunit active\nsqlite yes\n");
-        assertRefused(() -> find("n1"), "n1 stores its cluster in SQLite", "ssh n1 journalctl");
+        assertRefused(
+                () -> find("n1"), error(KubernetesError.DATASTORE_IS_SQLITE).with("host", "n1"), "ssh n1 journalctl");
         surveys.put("n1", "data /data\nunit active\nendpoint postgres\n");
-        assertRefused(() -> find("n1"), "external datastore (postgres)", "recover that database");
+        assertRefused(
+                () -> find("n1"),
+                error(KubernetesError.DATASTORE_IS_EXTERNAL).with("endpoint", "postgres"),
+                "recover that database");
     }
 
     @Test
     void serversOfDifferentClusters_areRefused() {
         facts.put("n3", "unit k3s\naddresses 10.0.0.3\nauthority other\n");
-        assertRefused(() -> find("n3", "n1", "n2"), "n3 belongs to another cluster", "leave n3 out of --servers");
+        assertRefused(
+                () -> find("n3", "n1", "n2"),
+                error(KubernetesError.ANOTHER_CERTIFICATE_AUTHORITY).with("host", "n3"),
+                "leave n3 out of --servers");
     }
 
     @Test
@@ -119,7 +140,7 @@ class ServerDiscoveryTest {
         facts.put("n2", "unit k3s\naddresses 10.0.0.2\nauthority ca\nvoter https://10.0.0.2:2380 n2-x\n");
         assertRefused(
                 () -> find("n1", "n2", "n3"),
-                "n2 runs a separate etcd cluster",
+                error(KubernetesError.SEPARATE_ETCD_CLUSTER).with("host", "n2"),
                 "mv /data/server/db/etcd /data/server/db/etcd-new");
     }
 
@@ -127,7 +148,10 @@ class ServerDiscoveryTest {
     void twoNamesOfOneServer_areRefused() {
         surveys.put("old", "data /data\nunit active\nmember n1-a\nwal yes\n");
         facts.put("old", "unit k3s\naddresses 10.0.0.1 10.42.0.1\nauthority ca\n" + VOTERS);
-        assertRefused(() -> find("n1", "old", "n2"), "n1 and old are the same server", "leave old out");
+        assertRefused(
+                () -> find("n1", "old", "n2"),
+                error(KubernetesError.SAME_SERVER_TWICE).with("first", "n1").with("second", "old"),
+                "leave old out");
     }
 
     @Test
@@ -136,6 +160,9 @@ class ServerDiscoveryTest {
         surveys.remove("n2");
         ServerDiscovery discovery = new ServerDiscovery(access);
         discovery.requireSame(servers, "ca");
-        assertRefused(() -> discovery.requireSame(servers, "another"), "ssh n1 reaches another cluster now", "muster");
+        assertRefused(
+                () -> discovery.requireSame(servers, "another"),
+                error(KubernetesError.RECOVERY_OF_ANOTHER_CLUSTER).with("node", "n1"),
+                "muster");
     }
 }

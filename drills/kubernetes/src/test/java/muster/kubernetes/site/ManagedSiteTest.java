@@ -12,6 +12,7 @@ import java.util.List;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.ApiServers;
@@ -127,21 +128,32 @@ class ManagedSiteTest {
         Member primary = site.members().getFirst();
         refused(
                 () -> site.scripts(new ResolvedFault.Kill(primary)),
-                "pg-0 is managed by Patroni, which would interfere with kill");
-        refused(() -> site.scripts(new ResolvedFault.LoseNode(primary)), "would interfere with node-loss");
+                error(KubernetesError.FAULT_CONFLICTS_WITH_OPERATOR)
+                        .with("member", "pg-0")
+                        .with("operator", "Patroni")
+                        .with("fault", "kill"));
+        refused(
+                () -> site.scripts(new ResolvedFault.LoseNode(primary)),
+                error(KubernetesError.FAULT_CONFLICTS_WITH_OPERATOR).with("fault", "node-loss"));
         ResolvedFault everybody = new ResolvedFault.Switchover(primary, List.of());
-        refused(() -> site.scripts(everybody), "pg-0: no other server can become primary");
-        refused(() -> site.script(new ResolvedAction.Promote(primary)), "pg-0 is managed by Patroni");
+        refused(
+                () -> site.scripts(everybody),
+                error(KubernetesError.NO_OTHER_SERVER).with("member", "pg-0"));
+        refused(
+                () -> site.script(new ResolvedAction.Promote(primary)),
+                error(KubernetesError.FAULT_CONFLICTS_WITH_OPERATOR)
+                        .with("member", "pg-0")
+                        .with("operator", "Patroni"));
         assertThat(site.blastRadius(new ResolvedFault.Kill(primary))).isEmpty();
         assertThat(site.group()).contains("db/pg");
     }
 
-    private static void refused(Runnable asked, String why) {
+    private static void refused(Runnable asked, ExpectedError why) {
         assertThatThrownBy(asked::run)
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.remedy())
                                 .containsAnyOf("muster run patroni-switchover --site home", "target: primary"))
-                .hasMessageContaining(why);
+                .satisfies(why);
     }
 }

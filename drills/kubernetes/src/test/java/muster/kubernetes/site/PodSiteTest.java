@@ -1,5 +1,6 @@
 package muster.kubernetes.site;
 
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,12 +15,15 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
+import muster.engine.error.EngineError;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.pods.ServerPod;
 import muster.kubernetes.status.NodeSurvey;
@@ -114,32 +118,55 @@ class PodSiteTest {
     @Test
     void unsafeNodeLoss_isRefusedWithReason() {
         ResolvedFault first = new ResolvedFault.LoseNode(site.members().getFirst());
-        refused(site, first, "pg-0: n4 has no etcd member");
+        refused(site, first, error(KubernetesError.FAULT_NOT_POSSIBLE).containing("reason", "n4 has no etcd member"));
         ResolvedFault last = new ResolvedFault.LoseNode(site.members().getLast());
-        refused(site(List.of("n1"), FIRST, SECOND), last, "pg-1: n1 is the only server");
+        refused(
+                site(List.of("n1"), FIRST, SECOND),
+                last,
+                error(KubernetesError.FAULT_NOT_POSSIBLE).containing("reason", "n1 is the only server"));
         refused(
                 site(List.of("n1", "n2"), FIRST, SECOND),
                 last,
-                "pg-1: without n1 only 1 of 2 etcd members are left, which is not a quorum");
+                error(KubernetesError.FAULT_NOT_POSSIBLE)
+                        .with("reason", "pg-1: without n1 only 1 of 2 etcd members are left, which is not a quorum"));
         ServerPod onSameNode = new ServerPod("pg-0", "uid-0", "n1", "10.42.1.8");
         refused(
                 site(List.of("n1", "n2", "n3"), onSameNode, SECOND),
                 last,
-                "pg-1: every PostgreSQL server of its set is on n1");
+                error(KubernetesError.ALL_PODS_ON_ONE_NODE).with("pod", "pg-1").with("node", "n1"));
         throughApi = true;
-        refused(site, last, "pg-1: node-loss blocks access to the node agent");
+        refused(
+                site,
+                last,
+                error(KubernetesError.FAULT_BLOCKS_AGENT).with("pod", "pg-1").with("fault", "node-loss"));
     }
 
     @Test
     void unsupportedFaults_areRefusedWithReason() {
         Member member = site.members().getLast();
-        refused(new ResolvedFault.FillDisk(member), "pg-1: its volume may share a file system");
-        refused(new ResolvedFault.Reboot(member), "pg-1: a pod cannot reboot");
-        refused(new ResolvedFault.ClockJump(member, Duration.ofHours(1)), "pg-1: a container has its node's clock");
-        refused(new ResolvedFault.FillQuota(member), "pg-1: PostgreSQL has no space quota");
+        refused(
+                new ResolvedFault.FillDisk(member),
+                error(EngineError.FAULT_NOT_POSSIBLE)
+                        .with("member", "pg-1")
+                        .containing("reason", "its volume may share a file system"));
+        refused(
+                new ResolvedFault.Reboot(member),
+                error(EngineError.FAULT_NOT_POSSIBLE)
+                        .with("member", "pg-1")
+                        .containing("reason", "a pod cannot reboot"));
+        refused(
+                new ResolvedFault.ClockJump(member, Duration.ofHours(1)),
+                error(EngineError.FAULT_NOT_POSSIBLE)
+                        .with("member", "pg-1")
+                        .with("reason", "a container has its node's clock"));
+        refused(
+                new ResolvedFault.FillQuota(member),
+                error(EngineError.FAULT_NOT_POSSIBLE)
+                        .with("member", "pg-1")
+                        .with("reason", "PostgreSQL has no space quota"));
         assertThatThrownBy(() -> site.script(new ResolvedAction.Replace(member)))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining("pg-1");
+                .satisfies(error(KubernetesError.POSTGRES_HAS_NO_MEMBERS).with("member", "pg-1"));
     }
 
     @Test
@@ -159,14 +186,14 @@ class PodSiteTest {
                                 "the tunnel reports a refused connection as a closed one"));
     }
 
-    private void refused(ResolvedFault resolvedFault, String why) {
+    private void refused(ResolvedFault resolvedFault, ExpectedError why) {
         refused(site, resolvedFault, why);
     }
 
-    private static void refused(PodSite where, ResolvedFault resolvedFault, String why) {
+    private static void refused(PodSite where, ResolvedFault resolvedFault, ExpectedError why) {
         assertThatThrownBy(() -> where.scripts(resolvedFault))
                 .isInstanceOf(UserException.class)
-                .hasMessageContaining(why);
+                .satisfies(why);
     }
 
     private PodSite site(List<String> voters, ServerPod... pods) {

@@ -107,7 +107,7 @@ final class SshShellTest extends ShellContract {
         try (SshAccess other = new SshAccess(elsewhere, sockets.resolve("third"), MachineCheck.ANY)) {
             assertThatThrownBy(() -> other.shell("gone").run(ShellCommand.script("true"), AMPLE))
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageContaining("gone cannot be reached by ssh");
+                    .satisfies(error(KubernetesError.SSH_UNREACHABLE).with("node", "gone"));
         }
     }
 

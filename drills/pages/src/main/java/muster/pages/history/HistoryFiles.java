@@ -1,7 +1,6 @@
 package muster.pages.history;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
+import muster.engine.error.FileErrors;
 import muster.engine.exam.ExamRecord;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
@@ -113,7 +113,7 @@ public final class HistoryFiles {
     }
 
     private static String why(IOException e) {
-        return e instanceof AccessDeniedException ? "permission denied" : "cannot be read: " + e.getMessage();
+        return "cannot be read: " + FileErrors.of(e).map(FileErrors::reason).orElseGet(e::getMessage);
     }
 
     private static String allow(Path path) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.drill.DrillDecision;
+import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.report.comparison.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
@@ -77,8 +78,10 @@ class AdrFolderTest {
         DecisionBasis more =
                 TimerRuns.basis(TimerRuns.slow("2026-12-02"), TimerRuns.on("2026-12-01"), TimerRuns.on("2026-12-03"));
 
-        refused(() -> folder.write(more, null, null), "has already decided this");
-        refused(() -> folder.write(more, null, 7), "there is no record 0007");
+        refused(() -> folder.write(more, null, null), error(PageError.ALREADY_DECIDED));
+        refused(
+                () -> folder.write(more, null, 7),
+                error(PageError.UNKNOWN_RECORD).with("number", "0007"));
 
         Path next = folder.write(more, null, 1);
         assertThat(next).hasFileName("0002-use-a-timeout-of-1-s-for-lab.md");
@@ -113,20 +116,20 @@ class AdrFolderTest {
         JudgedRun undecided = TimerRuns.on("2026-12-02", "\"exit\" : 0", "\"exit\" : 2");
         JudgedRun other = TimerRuns.on("2026-12-02", "\"drill\" : \"etcd-leader-kill\"", "\"drill\" : \"other\"");
 
-        refused(() -> TimerRuns.basis(run, undecided), "2026-12-02T05-09-36Z is undecided");
+        refused(() -> TimerRuns.basis(run, undecided), error(PageError.RUN_UNDECIDED));
         refused(
                 () -> DecisionBasis.of(List.of(
                         TimerRuns.deciding(run),
                         new DecidingRun(other, DrillDecision.acceptance("Other").measuredBy("other")))),
-                "do not measure the options of one decision: etcd-leader-kill, other");
-        refused(() -> folder.write(both(), "a timeout of 9 s", null), "no measured option is called");
+                error(PageError.RUNS_OF_DIFFERENT_DECISIONS).with("drills", "etcd-leader-kill, other"));
+        refused(() -> folder.write(both(), "a timeout of 9 s", null), error(PageError.UNKNOWN_OPTION));
     }
 
-    private static void refused(ThrowingCallable call, String message) {
+    private static void refused(ThrowingCallable call, ExpectedError expected) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         UserException.class,
                         refusal -> assertThat(refusal.usage()).isTrue())
-                .hasMessageContaining(message);
+                .satisfies(expected);
     }
 }

@@ -37,7 +37,7 @@ class UnusableServersTest {
             });
             assertThatThrownBy(() -> wrong.inspect(_ -> {}))
                     .isInstanceOf(UserException.class)
-                    .hasMessageStartingWith("p2 rejects the login: ")
+                    .satisfies(error(PostgresError.LOGIN_REJECTED).with("server", "p2"))
                     .hasMessageNotContaining("\n");
         }
     }

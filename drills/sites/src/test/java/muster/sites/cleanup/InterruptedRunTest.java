@@ -78,7 +78,8 @@ final class InterruptedRunTest {
 
         assertThatThrownBy(new SiteRemoval(context(), "prod")::forget)
                 .isInstanceOfSatisfying(
-                        UserException.class, e -> assertThat(e.code()).isEqualTo("site-in-use"));
+                        UserException.class,
+                        e -> assertThat(e.error().template().code()).isEqualTo("site-in-use"));
         assertThat(context().registry().names()).containsExactly("prod");
     }
 

@@ -86,7 +86,7 @@ class ExamSiteTest {
         });
         assertThatExceptionOfType(UserException.class)
                 .isThrownBy(() -> site(3).requireReady())
-                .extracting(UserException::code)
+                .extracting(refusal -> refusal.error().template().code())
                 .isEqualTo("cluster-unhealthy");
     }
 

@@ -73,7 +73,8 @@ class SiteIncidentsTest {
 
         assertThatExceptionOfType(UserException.class)
                 .isThrownBy(() -> atLevel(3))
-                .satisfies(refused -> assertThat(refused.code()).isEqualTo("no-incident-possible"))
+                .satisfies(
+                        refused -> assertThat(refused.error().template().code()).isEqualTo("no-incident-possible"))
                 .extracting(UserException::remedy)
                 .isEqualTo("allow it");
     }
@@ -82,7 +83,7 @@ class SiteIncidentsTest {
     void clusterThatToleratesNoFailure_isRefused() {
         assertThatExceptionOfType(UserException.class)
                 .isThrownBy(() -> new SiteIncidents(ScriptedSite.working(2)).atLevel(1))
-                .extracting(UserException::code)
+                .extracting(refusal -> refusal.error().template().code())
                 .isEqualTo("practice-exceeds-tolerance");
     }
 
