@@ -25,26 +25,6 @@ add_up() {
     add_log "$scratch/launcher"
 }
 
-# begin LOG COMMAND...: starts a script of tests in the background, and sets begun to its process id. With exec, the signal of an early end
-# reaches the script, which then takes its lab down.
-begin() {
-    log=$1
-    shift
-    (execute='exec' && "$@") >"$scratch/$log" 2>&1 &
-    begun=$!
-    background="$background $begun"
-}
-
-# finish LOG PID: waits for such a script, prints its output, and adds its numbers to the totals.
-finish() {
-    wait "$2"
-    background=$(echo "$background " | sed "s/ $2 / /; s/ $//")
-    add_log "$scratch/$1"
-}
-
-# A shell starts background jobs with SIGINT and SIGQUIT ignored.
-with_signals() { ${execute:-} env --default-signal=INT,QUIT "$@"; }
-
 of_root="$scratch/of root/muster" copy="$scratch/of a user/muster" clean="$scratch/a clean copy/muster" metrics="$scratch/metrics"
 copy_tree "$copy"
 mkdir "$metrics"
@@ -54,14 +34,17 @@ mkdir "$metrics"
 sample='etcd-leader-kill etcd-leader-isolate postgres-cascading-lag postgres-failover postgres-split-brain postgres-sync-standby-lost postgres-zombie-primary'
 if [ "$(id -u)" = 0 ]; then
     copy_tree "$of_root"
-    begin drills-of-root with_signals sh "$tests/drills.sh" "$of_root" etcd-quorum-loss
-    drills_of_root=$begun
+    add_up sh "$tests/drills.sh" "$of_root" etcd-quorum-loss
 else
     sample="etcd-quorum-loss $sample"
 fi
+# With exec, the signal of an early end reaches the script, which then takes its lab down.
 # shellcheck disable=SC2086 # the names are to be split
-begin drills as_ordinary env --default-signal=INT,QUIT MUSTER_KEEP_METRICS="$metrics" sh "$copy/cli/src/test/launcher/drills.sh" "$copy" $sample
-drills=$begun
+(execute='exec' && as_ordinary env --default-signal=INT,QUIT MUSTER_KEEP_METRICS="$metrics" sh "$copy/cli/src/test/launcher/drills.sh" "$copy" $sample) \
+    >"$scratch/drills" 2>&1 &
+drills=$!
+others=$background
+background="$others $drills"
 
 # Tests a first start from a copy without a build, with the Maven repository that the build above has filled.
 copy_tree "$clean" --exclude=target
@@ -104,7 +87,6 @@ add_up as_ordinary nice sh "$clean/cli/src/test/launcher/tests.sh" "$clean" "$un
 
 add_up as_ordinary nice sh "$copy/cli/src/test/launcher/secrets.sh" "$copy"
 if [ "$(id -u)" = 0 ]; then
-    finish drills-of-root "$drills_of_root"
     add_up nice sh "$tests/other-users.sh" "$of_root" 0
     add_up nice sh "$tests/other-users.sh" "$copy" "$ordinary"
     add_up nice sh "$tests/tests.sh" "$of_root" "$untested"
@@ -114,19 +96,17 @@ else
     echo "installing packages, and that no server of the host's starts: only root may install" >>"$untested"
 fi
 
-finish drills "$drills"
+wait "$drills"
+background=$others
+add_log "$scratch/drills"
 
-stage Recovery
+stage "Commands and recovery"
+add_up as_ordinary sh "$copy/cli/src/test/launcher/commands.sh" "$copy"
 add_up as_ordinary sh "$copy/cli/src/test/launcher/promises.sh" "$copy"
 
-# The tests on the cluster mostly wait, so the remaining ones run beside them.
-stage "Cluster and commands"
-begin cluster with_signals sh "$tests/cluster-tests.sh" "$home" "$untested" "$scratch"
-cluster=$begun
-# The practice cluster needs both cores while it is built and started. The lab of K3s servers also uses its files.
-while ! [ -e "$scratch/cluster tested" ] && kill -0 "$cluster" 2>/dev/null; do sleep 1; done
-add_up as_ordinary sh "$copy/cli/src/test/launcher/commands.sh" "$copy"
+stage Cluster
+add_up sh "$tests/cluster-tests.sh" "$home" "$untested" "$scratch"
+# The lab of K3s servers uses files that the practice cluster makes when it starts for the first time.
 lab_k3s_stage "$home" "$scratch"
-finish cluster "$cluster"
 # Uses the build's folders, like the tests on the cluster.
 dashboards_stage "$home" "$metrics"

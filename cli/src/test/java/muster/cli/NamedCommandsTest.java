@@ -54,7 +54,7 @@ class NamedCommandsTest {
     private static Optional<String> mistake(String line) {
         CommandSpec command = ROOT;
         boolean subcommandMayFollow = true;
-        for (String typed : line.strip().split(" ", -1)) {
+        for (String typed : line.strip().replaceFirst("^help\\b", "--help").split(" ", -1)) {
             String word = typed.replaceAll("[=.,:}<'].*", "");
             if (word.equals("--") || (command.equals(ROOT) && word.startsWith("%"))) {
                 break;
