@@ -72,6 +72,13 @@ class BadInputTest {
         assertThat(muster(List.of("version"))).isEqualTo(muster(List.of("--version")));
     }
 
+    @Test
+    void misspelledValue_isCorrectedInEveryForm() throws Exception {
+        for (String line : List.of("runs -ojsn", "runs -o jsn", "runs --output=jsn")) {
+            assertThat(muster(List.of(line.split(" ", -1))).err()).endsWith("next: muster runs --output json\n");
+        }
+    }
+
     /** Checks both forms of an error: lines on standard error, and with {@code -o json} one object on standard output. */
     private void refused(List<String> arguments, int exit, String text, String next) throws Exception {
         Typed plain = muster(arguments);

@@ -22,17 +22,22 @@ final class InvalidArguments {
                         List.of("statsu"), 64, "there is no command statsu; did you mean status?", "muster status"),
                 Arguments.of(List.of("xyzzy"), 64, "there is no command xyzzy", "muster --help"),
                 Arguments.of(List.of("lab", "dwn"), 64, "no command lab dwn; did you mean down?", "muster lab down"),
+                Arguments.of(List.of("hel"), 64, "did you mean help?", "muster help"),
+                Arguments.of(List.of(""), 64, "there is no command", "muster --help"),
+                Arguments.of(
+                        List.of("drills", "shw", "x"),
+                        64,
+                        "no command drills shw; did you mean show?",
+                        "muster drills show x"),
+                Arguments.of(
+                        List.of("completion", "fish"), 64, "fish is not one of bash, zsh", "muster completion --help"),
                 Arguments.of(List.of("stat"), 64, "did you mean status?", "muster status"),
                 Arguments.of(
                         List.of("run", "x", "--sit=prod"),
                         64,
                         "has no option --sit; did you mean --site?",
                         "muster run x --site=prod"),
-                Arguments.of(
-                        List.of("run", "x", "--dry-run"),
-                        64,
-                        "muster run has no option --dry-run",
-                        "muster run --help"),
+                Arguments.of(List.of("run", "x", "--dry-run"), 64, "run has no option --dry-run", "muster run --help"),
                 Arguments.of(List.of("run", "x", "y"), 64, "does not expect the argument y", "muster run --help"),
                 Arguments.of(
                         List.of("run", "x", "--site", "a", "--site", "b"),
@@ -45,8 +50,7 @@ final class InvalidArguments {
                         64,
                         "STORE: postgre is not one of etcd, postgres",
                         "muster compare postgres etcd"),
-                Arguments.of(
-                        List.of("site", "show"), 64, "muster site show needs NAME: Site name.", "muster site list"),
+                Arguments.of(List.of("site", "show"), 64, "site show needs NAME: Site name.", "muster site list"),
                 Arguments.of(
                         List.of("adr", "check", "--out", "/none"),
                         64,
@@ -60,7 +64,7 @@ final class InvalidArguments {
                 Arguments.of(List.of("rn", "rn"), 64, "did you mean run?", "muster run rn"),
                 Arguments.of(List.of("status", "--wacth"), 64, "has no option --wacth", "muster status --watch"),
                 Arguments.of(List.of("status", "--serve-metrics", "9464"), 64, "--watch", "muster status --watch"),
-                Arguments.of(List.of("run"), 64, "muster run needs DRILL: Drill name, or path", "muster drills"),
+                Arguments.of(List.of("run"), 64, "run needs DRILL: Drill name, or path", "muster drills"),
                 Arguments.of(
                         List.of("run", "etcd-leader-kill", "--timers", "slow"),
                         64,

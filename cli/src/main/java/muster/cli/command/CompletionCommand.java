@@ -7,6 +7,7 @@ import muster.engine.error.Exit;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code muster completion}. */
 @Command(
@@ -14,6 +15,17 @@ import picocli.CommandLine.Command;
         description = "Print the shell completion script for bash and zsh.",
         footer = {"", "  source <(muster completion)"})
 public final class CompletionCommand extends MusterCommand {
+
+    /** The shells for which the script works. */
+    enum ShellKind {
+        bash,
+        zsh
+    }
+
+    // kubectl and etcdctl need the shell's name, so people type it.
+    @SuppressWarnings("UnusedVariable")
+    @Parameters(paramLabel = "bash|zsh", arity = "0..1", description = "Shell; both get the same script.")
+    private ShellKind shell = ShellKind.bash;
 
     @Override
     public Integer call() throws IOException {

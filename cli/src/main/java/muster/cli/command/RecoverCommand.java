@@ -17,6 +17,6 @@ public final class RecoverCommand extends MusterCommand {
     public Integer call() {
 
         throw UserException.usage(
-                CliError.ARGUMENT_MISSING.with("muster recover", "a command", "etcd"), "muster recover etcd --help");
+                CliError.ARGUMENT_MISSING.with("recover", "a command", "etcd"), "muster recover etcd --help");
     }
 }

@@ -59,14 +59,43 @@ final class UsageErrors {
         if (word.startsWith("-")) {
             return unknownOption(word);
         }
-        if (command.subcommands().isEmpty() || !command.positionalParameters().isEmpty()) {
-            return withHelp(CliError.UNEXPECTED_ARGUMENT.with(command.qualifiedName(), Passwords.hide(word)));
+        if (command.positionalParameters().isEmpty() && !command.subcommands().isEmpty()) {
+            return unknownCommand(word);
         }
-        Optional<String> near = nearest(word, List.copyOf(command.subcommands().keySet()));
-        String parent = command.parent() == null ? "" : command.name() + " ";
+        // A misspelled subcommand was taken for the first parameter.
+        return command.positionalParameters().stream()
+                .flatMap(parameter -> parameter.originalStringValues().stream())
+                .findFirst()
+                .filter(first -> nearest(first, subcommands()).isPresent())
+                .map(this::unknownCommand)
+                .orElseGet(() -> withHelp(CliError.UNEXPECTED_ARGUMENT.with(commandName(), shown(word))));
+    }
+
+    private UserException unknownCommand(String word) {
+        Optional<String> near = nearest(word, subcommands());
+        if (near.equals(Optional.of(word))) {
+            return withHelp(CliError.UNEXPECTED_ARGUMENT.with(commandName(), word));
+        }
+        String parent = command.parent() == null ? "" : commandName() + " ";
         return UserException.usage(
-                CliError.UNKNOWN_COMMAND.with(parent + Passwords.hide(word), didYouMean(near)),
+                CliError.UNKNOWN_COMMAND.with(parent + shown(word), didYouMean(near)),
                 near.map(name -> typed.replace(word, name).suggestion()).orElseGet(this::help));
+    }
+
+    private List<String> subcommands() {
+        return Stream.concat(
+                        command.subcommands().keySet().stream(),
+                        command.parent() == null ? Stream.of("help", "version") : Stream.empty())
+                .toList();
+    }
+
+    /** Returns the command's words after {@code muster}, with which the error's line begins anyway. */
+    private String commandName() {
+        return command.qualifiedName().replaceFirst("^muster ", "");
+    }
+
+    private static String shown(String word) {
+        return word.isEmpty() ? "\"\"" : Passwords.hide(word);
     }
 
     private UserException unknownOption(String word) {
@@ -75,7 +104,7 @@ final class UsageErrors {
         Optional<String> near = nearest(
                 option, command.options().stream().map(OptionSpec::longestName).toList());
         return UserException.usage(
-                CliError.UNKNOWN_OPTION.with(command.qualifiedName(), option, didYouMean(near)),
+                CliError.UNKNOWN_OPTION.with(commandName(), option, didYouMean(near)),
                 near.map(name -> typed.replace(word, name + word.substring(option.length()))
                                 .suggestion())
                         .orElseGet(this::help));
@@ -86,7 +115,7 @@ final class UsageErrors {
         Matcher listing = LISTING.matcher(description);
         Suggestion next =
                 listing.find() ? new TypedArguments(List.of(listing.group(1).split(" ", -1))).suggestion() : help();
-        String subject = argument.isOption() ? name(argument) : command.qualifiedName();
+        String subject = argument.isOption() ? name(argument) : commandName();
         return UserException.usage(
                 CliError.ARGUMENT_MISSING.with(
                         subject, argument.paramLabel(), listing.replaceAll("").replaceAll(" ([.,])", "$1")),
@@ -95,7 +124,7 @@ final class UsageErrors {
 
     private UserException invalid(ParameterException error) {
         ArgSpec argument = error.getArgSpec();
-        String value = Passwords.hide(error.getValue());
+        String value = shown(error.getValue());
         Class<?> type = argument.auxiliaryTypes()[0];
         if (type == Path.class) {
             return UserException.usage(CliError.FILE_NAME_NEEDS_UTF8.with(name(argument)), "export LC_ALL=C.UTF-8");
@@ -115,7 +144,9 @@ final class UsageErrors {
 
     private Suggestion corrected(ArgSpec argument, String wrong, String right) {
         return (argument instanceof OptionSpec option
-                        ? typed.without(option.names()).with(option.longestName(), right)
+                        ? typed.without(option.names())
+                                .withoutSwitch(option.shortestName() + wrong)
+                                .with(option.longestName(), right)
                         : typed.replace(wrong, right))
                 .suggestion();
     }
