@@ -97,8 +97,11 @@ public final class AlertReplay {
                 .distinct()
                 .toList();
         Path tests = folder.resolve("tests.yaml");
-        rules.write(folder.resolve("rules.yaml"));
-        Files.writeString(tests, YAML.writeValueAsString(tests(variants, selectors)));
+        ObjectNode file = tests(variants, selectors);
+        // Otherwise promtool evaluates the groups in random order, which shifts an alert on another group's recording
+        // rule.
+        rules.write(folder.resolve("rules.yaml")).forEach(file.putArray("group_eval_order")::add);
+        Files.writeString(tests, YAML.writeValueAsString(file));
         List<Firing> firings = new ArrayList<>();
         Set<String> found = new HashSet<>();
         for (Map<String, String> answer : answers(promtool(tests))) {

@@ -88,15 +88,19 @@ public final class RuleSet {
         file.path("groups").forEach(group -> group.path("rules").forEach(action));
     }
 
-    /** Writes all rules to one file. Groups get unique names, because groups from different files can have the same name. */
-    void write(Path path) throws IOException {
+    /**
+     * Writes all rules to one file. Groups get unique names, because groups from different files can have the same name.
+     *
+     * @return these names, in order
+     */
+    List<String> write(Path path) throws IOException {
         ObjectNode numbered = file.deepCopy();
-        int number = 0;
+        List<String> names = new ArrayList<>();
         for (JsonNode group : numbered.path("groups")) {
-            ((ObjectNode) group)
-                    .put("name", "%d %s".formatted(number++, group.path("name").asText()));
-            ((ObjectNode) group).remove("interval");
+            names.add("%d %s".formatted(names.size(), group.path("name").asText()));
+            ((ObjectNode) group).put("name", names.getLast()).remove("interval");
         }
         Files.writeString(path, YAML.writeValueAsString(numbered));
+        return names;
     }
 }

@@ -95,6 +95,23 @@ final class AlertReplayTest {
     }
 
     @Test
+    void groups_areEvaluatedInTheOrderOfTheFile() throws Exception {
+        Path rules = Files.writeString(folder.resolve("rules.yaml"), """
+                groups:
+                  - {name: a, rules: [{record: "up:a", expr: up}, {alert: Direct, expr: up == 0}]}
+                  - {name: b, rules: [{record: "up:b", expr: "up:a"}]}
+                  - {name: c, rules: [{record: "up:c", expr: "up:b"}]}
+                  - {name: d, rules: [{alert: Chained, expr: "up:c == 0"}]}
+                """);
+
+        Map<String, AlertFinding.Outcome> outcomes = outcomes(RuleSet.of(List.of(rules)), USUAL);
+
+        assertThat(outcomes.get("Chained"))
+                .isInstanceOf(AlertFinding.Fires.class)
+                .isEqualTo(outcomes.get("Direct"));
+    }
+
+    @Test
     void shortFault_isMissedInSomePhases() throws Exception {
         Path rules = Files.writeString(
                 folder.resolve("rules.yaml"), "groups: [{name: a, rules: [{alert: AtOnce, expr: up == 0}]}]");
