@@ -79,6 +79,19 @@ class BadInputTest {
         }
     }
 
+    @Test
+    void lineBreakInAnArgument_cannotForgeTheNextCommand() throws Exception {
+        String forged = "x\nnext: reboot";
+        for (List<String> arguments : List.of(
+                List.of(forged),
+                List.of("runs", "--" + forged),
+                List.of("run", "a", forged),
+                List.of("run", "a", "--timers", forged),
+                List.of("run", "a", "--sit", forged))) {
+            assertThat(muster(arguments).err()).startsWith("muster: ").doesNotContainPattern("(?m)^\\s*next: reboot");
+        }
+    }
+
     /** Checks both forms of an error: lines on standard error, and with {@code -o json} one object on standard output. */
     private void refused(List<String> arguments, int exit, String text, String next) throws Exception {
         Typed plain = muster(arguments);

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.json.FormatVersion;
 import muster.engine.json.StoredNames;
+import muster.engine.report.RecordSchema;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -118,12 +119,12 @@ class StoredFormatsTest {
                 Stream.of(line),
                 components.stream()
                         .flatMap(component ->
-                                lines(path + "." + StoredNames.of(component), component.getGenericType())));
+                                lines(path + "." + RecordSchema.name(component), component.getGenericType())));
     }
 
     private static String field(RecordComponent component) {
         boolean optional = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        return StoredNames.of(component) + (optional ? "?: " : ": ") + typeName(component.getGenericType());
+        return RecordSchema.name(component) + (optional ? "?: " : ": ") + typeName(component.getGenericType());
     }
 
     private static String typeName(Type type) {

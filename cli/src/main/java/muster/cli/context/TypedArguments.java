@@ -3,6 +3,7 @@ package muster.cli.context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Passwords;
@@ -59,12 +60,16 @@ public record TypedArguments(List<String> words) {
         return new TypedArguments(all);
     }
 
-    /** Returns the whole command, quoted for a shell, with its passwords hidden. */
+    /** Returns the whole command, quoted for a shell, on one line, with its passwords hidden. */
     public Suggestion suggestion() {
         return Suggestion.of(
                 "%s",
                 ShellCommand.of("muster")
-                        .with(words.stream().map(Passwords::hide).toList()));
+                        .with(words.stream().map(TypedArguments::shown).toList()));
+    }
+
+    private static String shown(String word) {
+        return Passwords.hide(word.contains("\n") ? ForeignText.line(word) : word);
     }
 
     private int optionsEnd() {

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.catalog.shape.SpellingSuggestion;
-import muster.engine.command.ShellCommand;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ErrorMessage;
 import muster.engine.error.UserException;
@@ -95,7 +95,7 @@ final class UsageErrors {
     }
 
     private static String shown(String word) {
-        return word.isEmpty() ? "\"\"" : Passwords.hide(word);
+        return word.isEmpty() ? "\"\"" : ForeignText.line(Passwords.hide(word));
     }
 
     private UserException unknownOption(String word) {
@@ -104,7 +104,7 @@ final class UsageErrors {
         Optional<String> near = nearest(
                 option, command.options().stream().map(OptionSpec::longestName).toList());
         return UserException.usage(
-                CliError.UNKNOWN_OPTION.with(commandName(), option, didYouMean(near)),
+                CliError.UNKNOWN_OPTION.with(commandName(), shown(option), didYouMean(near)),
                 near.map(name -> typed.replace(word, name + word.substring(option.length()))
                                 .suggestion())
                         .orElseGet(this::help));
@@ -113,8 +113,7 @@ final class UsageErrors {
     private UserException missing(ArgSpec argument) {
         String description = String.join(" ", argument.description());
         Matcher listing = LISTING.matcher(description);
-        Suggestion next =
-                listing.find() ? new TypedArguments(List.of(listing.group(1).split(" ", -1))).suggestion() : help();
+        Suggestion next = listing.find() ? suggestion(listing.group(1)) : help();
         String subject = argument.isOption() ? name(argument) : commandName();
         return UserException.usage(
                 CliError.ARGUMENT_MISSING.with(
@@ -178,7 +177,11 @@ final class UsageErrors {
     }
 
     private Suggestion help() {
-        List<String> path = List.of(command.qualifiedName().split(" ", -1));
-        return Suggestion.of("%s --help", ShellCommand.of("muster").with(path.subList(1, path.size())));
+        return command.parent() == null ? Suggestion.of("muster --help") : suggestion(commandName() + " --help");
+    }
+
+    /** @param words the words after {@code muster}, from Muster's own definitions */
+    private static Suggestion suggestion(String words) {
+        return new TypedArguments(List.of(words.split(" ", -1))).suggestion();
     }
 }

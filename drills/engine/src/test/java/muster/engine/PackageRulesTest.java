@@ -24,7 +24,7 @@ class PackageRulesTest {
     /** The packages that each package may depend on, besides itself and {@code json}. Only that one sees Jackson databind. */
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             Map.entry("command", List.of()),
-            Map.entry("json", List.of()),
+            Map.entry("json", List.of("command")),
             Map.entry("error", List.of("command")),
             Map.entry("history", List.of("command", "error")),
             Map.entry("cluster", List.of("history", "command", "error")),

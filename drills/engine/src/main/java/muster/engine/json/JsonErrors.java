@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import muster.engine.command.ForeignText;
 
 /** Explains why a text is not a value of a type. Jackson's own messages quote the input, which may contain a password. */
 final class JsonErrors {
@@ -23,7 +24,9 @@ final class JsonErrors {
             return FlatJson.invalid(error);
         }
         String place = mapping.getPath().stream()
-                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+                .map(step -> step.getFieldName() == null
+                        ? "[" + step.getIndex() + "]"
+                        : "." + ForeignText.line(step.getFieldName()))
                 .collect(Collectors.joining("", root.getSimpleName(), ""));
         return switch (mapping) {
             case InvalidDefinitionException _ -> new IllegalStateException("no JSON for " + place, error);
@@ -39,7 +42,9 @@ final class JsonErrors {
             case InvalidNullException _ -> "is missing";
             case UnrecognizedPropertyException _ -> "is an unknown field";
             case InvalidTypeIdException variant ->
-                variant.getTypeId() == null ? "has no field \"is\"" : "is of the unknown kind " + variant.getTypeId();
+                variant.getTypeId() == null
+                        ? "has no field \"is\""
+                        : "is of the unknown kind " + ForeignText.line(variant.getTypeId());
             case MismatchedInputException value
             when value.getTargetType() != null ->
                 value.getTargetType().isRecord()

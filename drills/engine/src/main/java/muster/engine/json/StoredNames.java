@@ -2,7 +2,6 @@ package muster.engine.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import java.lang.reflect.RecordComponent;
 import java.util.Locale;
 
 /**
@@ -24,12 +23,6 @@ public final class StoredNames {
             throw new IllegalStateException(variant + " has no @JsonTypeName, so it cannot be stored");
         }
         return name.value();
-    }
-
-    /** Returns the name of a field: the value of {@link JsonProperty}, or else the component's name. */
-    public static String of(RecordComponent component) {
-        JsonProperty name = component.getAccessor().getAnnotation(JsonProperty.class);
-        return name == null ? component.getName() : name.value();
     }
 
     /** Returns the name of a constant: the value of {@link JsonProperty}, or else the constant's name in lower case with hyphens. */

@@ -164,6 +164,16 @@ class JsonTest {
     }
 
     @Test
+    void unknownNames_areReportedOnOneLine() {
+        for (String json :
+                List.of("{\"is\":\"a\\nb\"}", Json.write(new Event.RunEnded()).replace("}", ",\"a\\nb\":1}"))) {
+            assertThatThrownBy(() -> Json.read(Event.class, json))
+                    .hasMessageContaining("unknown")
+                    .hasMessageNotContaining("\n");
+        }
+    }
+
+    @Test
     void unknownVariant_isRefused() {
         assertThatThrownBy(() -> Json.read(Event.class, "{\"is\":\"exploded\"}"))
                 .isInstanceOf(IllegalArgumentException.class)

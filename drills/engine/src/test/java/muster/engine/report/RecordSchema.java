@@ -1,5 +1,6 @@
 package muster.engine.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -36,6 +37,12 @@ public final class RecordSchema {
         return Json.writeIndented(whole) + "\n";
     }
 
+    /** Returns the name of a field in files: the value of {@link JsonProperty}, or else the component's name. */
+    public static String name(RecordComponent component) {
+        JsonProperty name = component.getAccessor().getAnnotation(JsonProperty.class);
+        return name == null ? component.getName() : name.value();
+    }
+
     private Map<String, Object> reference(Class<?> type) {
         Class<?> outer = type.getEnclosingClass();
         String name = outer == null ? type.getSimpleName() : outer.getSimpleName() + type.getSimpleName();
@@ -67,9 +74,9 @@ public final class RecordSchema {
             required.add("format");
         }
         for (RecordComponent component : Objects.requireNonNull(type.getRecordComponents())) {
-            properties.put(StoredNames.of(component), value(component.getGenericType()));
+            properties.put(name(component), value(component.getGenericType()));
             if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-                required.add(StoredNames.of(component));
+                required.add(name(component));
             }
         }
         Map<String, Object> object = new LinkedHashMap<>();
