@@ -101,6 +101,11 @@
       </dependency>
       <dependency>
         <groupId>muster</groupId>
+        <artifactId>muster-study</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>muster</groupId>
         <artifactId>muster-telemetry</artifactId>
         <version>${project.version}</version>
       </dependency>

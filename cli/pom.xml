@@ -58,6 +58,10 @@
       <artifactId>muster-telemetry</artifactId>
     </dependency>
     <dependency>
+      <groupId>muster</groupId>
+      <artifactId>muster-study</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -24,5 +24,6 @@
     <module>sites</module>
     <module>pages</module>
     <module>telemetry</module>
+    <module>study</module>
   </modules>
 </project>

@@ -32,6 +32,7 @@ import muster.lab.LabError;
 import muster.pages.error.PageError;
 import muster.postgres.error.PostgresError;
 import muster.sites.error.SiteError;
+import muster.study.error.StudyError;
 import muster.telemetry.error.TelemetryError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class ErrorMessagesTest {
                 PageError.class,
                 PostgresError.class,
                 SiteError.class,
+                StudyError.class,
                 TelemetryError.class);
     }
 

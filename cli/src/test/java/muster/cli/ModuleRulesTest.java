@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Dependencies between modules: cli uses all of them, sites those with servers, and the others only the engine. */
+/** Dependencies between modules: cli uses all of them, study uses sites and pages, sites those with servers, and the others only the engine. */
 class ModuleRulesTest {
 
     private static final List<String> MODULES =
@@ -50,7 +50,17 @@ class ModuleRulesTest {
     void scan_coversEveryModule() {
         assertThat(ALL.size()).isGreaterThan(250);
         for (String module : List.of(
-                "engine", "catalog", "etcd", "postgres", "kubernetes", "lab", "sites", "pages", "telemetry", "cli")) {
+                "engine",
+                "catalog",
+                "etcd",
+                "postgres",
+                "kubernetes",
+                "lab",
+                "sites",
+                "pages",
+                "telemetry",
+                "study",
+                "cli")) {
             assertThat(ALL.stream().filter(type -> type.getPackageName().startsWith("muster." + module)))
                     .as(module)
                     .hasSizeGreaterThan(5);
@@ -73,6 +83,7 @@ class ModuleRulesTest {
                         "muster.sites..",
                         "muster.pages..",
                         "muster.telemetry..",
+                        "muster.study..",
                         "muster.cli..")
                 .check(ALL);
     }
@@ -96,19 +107,31 @@ class ModuleRulesTest {
                     .resideInAPackage("muster." + module + "..")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage("muster.sites..", "muster.cli..")
+                    .resideInAnyPackage("muster.sites..", "muster.study..", "muster.cli..")
                     .check(ALL);
         }
     }
 
     @Test
-    void sites_doNotDependOnPagesTelemetryCatalogAndCli() {
+    void sites_doNotDependOnPagesTelemetryCatalogStudyAndCli() {
         noClasses()
                 .that()
                 .resideInAPackage("muster.sites..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("muster.pages..", "muster.telemetry..", "muster.catalog..", "muster.cli..")
+                .resideInAnyPackage(
+                        "muster.pages..", "muster.telemetry..", "muster.catalog..", "muster.study..", "muster.cli..")
+                .check(ALL);
+    }
+
+    @Test
+    void study_doesNotDependOnTelemetryCatalogAndCli() {
+        noClasses()
+                .that()
+                .resideInAPackage("muster.study..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("muster.telemetry..", "muster.catalog..", "muster.cli..")
                 .check(ALL);
     }
 

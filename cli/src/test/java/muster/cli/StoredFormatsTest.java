@@ -32,13 +32,13 @@ class StoredFormatsTest {
 
     /** The type of each file, or of its lines. By name, because some of these types are private. */
     private static final Map<String, String> FILES = new TreeMap<>(Map.ofEntries(
-            Map.entry("commands", "muster.engine.exam.TypedCommand"),
-            Map.entry("exam", "muster.engine.exam.ExamRecord"),
+            Map.entry("commands", "muster.engine.history.TypedCommand"),
+            Map.entry("exam", "muster.study.exam.ExamRecord"),
             Map.entry("journal", "muster.engine.history.JournalEntry"),
             Map.entry("k3s-lab", "muster.lab.k3s.K3sFacts"),
             Map.entry("lab", "muster.lab.LabFacts"),
             Map.entry("ledger", "muster.engine.fault.Ledger$Line"),
-            Map.entry("progress", "muster.pages.progress.ManualTicks"),
+            Map.entry("progress", "muster.study.progress.ManualTicks"),
             Map.entry("reconciliation", "muster.postgres.reconcile.ReconcileEntry"),
             Map.entry("recovery", "muster.kubernetes.recover.RecoveryEntry"),
             Map.entry("report", "muster.engine.report.Findings"),

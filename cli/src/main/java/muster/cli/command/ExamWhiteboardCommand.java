@@ -3,7 +3,7 @@ package muster.cli.command;
 import muster.cli.exam.ExerciseClock;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.error.Exit;
-import muster.engine.exam.Exercise;
+import muster.study.exam.Exercise;
 import picocli.CommandLine.Command;
 
 /** {@code muster exam whiteboard}. */

@@ -6,7 +6,7 @@ import muster.cli.exam.LabPractice;
 import muster.cli.exam.SitePractice;
 import muster.cli.run.LabSession;
 import muster.engine.error.UserException;
-import muster.sites.exam.SiteIncidents;
+import muster.study.site.SiteIncidents;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -6,10 +6,10 @@ import java.io.FileOutputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import muster.cli.context.InteractiveProgram;
-import muster.engine.exam.CommandLog;
-import muster.engine.exam.TypedCommand;
+import muster.engine.history.TypedCommand;
 import muster.sites.SiteShell;
-import muster.sites.exam.RecordedShell;
+import muster.study.exam.CommandLog;
+import muster.study.site.RecordedShell;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -14,12 +14,12 @@ import muster.cli.screen.ExamScreen;
 import muster.cli.screen.LiveLine;
 import muster.engine.check.IncompleteRun;
 import muster.engine.drill.Observation;
-import muster.engine.exam.ExamRecord;
-import muster.engine.exam.Grade;
-import muster.engine.exam.Grader;
-import muster.engine.exam.TypedCommand;
+import muster.engine.history.TypedCommand;
 import muster.lab.LabSite;
-import muster.pages.view.ExamView;
+import muster.study.exam.ExamRecord;
+import muster.study.exam.ExamView;
+import muster.study.exam.Grade;
+import muster.study.exam.Grader;
 
 /** One exam: it observes both clusters until the candidate hands in or the time is over, and grades the evidence. */
 public final class ExamSession {

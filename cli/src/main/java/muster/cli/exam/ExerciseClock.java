@@ -11,8 +11,8 @@ import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
 import muster.cli.screen.LiveLine;
 import muster.engine.error.UserException;
-import muster.engine.exam.Exercise;
-import muster.pages.view.ExamView;
+import muster.study.exam.ExamView;
+import muster.study.exam.Exercise;
 
 /** Shows the time while a person works on an exercise, and then asks the questions of its checklist. */
 public final class ExerciseClock {

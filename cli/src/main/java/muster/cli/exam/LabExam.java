@@ -7,9 +7,9 @@ import muster.cli.context.CliContext;
 import muster.cli.run.AttendedRun;
 import muster.cli.screen.ExamScreen;
 import muster.engine.drill.Drill;
-import muster.engine.exam.TypedCommand;
+import muster.engine.history.TypedCommand;
 import muster.lab.Lab;
-import muster.sites.exam.ReferenceSolution;
+import muster.study.site.ReferenceSolution;
 
 /** An exam in the lab. Its shells record what the candidate types. */
 public record LabExam(CliContext context, Lab lab) implements ExamCluster {

@@ -8,12 +8,12 @@ import muster.cli.context.Terminal;
 import muster.cli.run.AttendedRun;
 import muster.cli.screen.PracticeScreen;
 import muster.engine.drill.Observation;
-import muster.engine.exam.Incident;
-import muster.engine.exam.PracticeResult;
 import muster.lab.Lab;
 import muster.lab.LabSite;
-import muster.sites.exam.IncidentInjector;
-import muster.sites.exam.PracticeCluster;
+import muster.study.exam.Incident;
+import muster.study.exam.PracticeResult;
+import muster.study.site.IncidentInjector;
+import muster.study.site.PracticeCluster;
 
 /** A practice in the lab. */
 public final class LabPractice implements PracticeCluster {

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import muster.cli.context.CliContext;
 import muster.cli.context.TerminalPrompt;
 import muster.engine.command.ForeignText;
-import muster.engine.exam.Incident;
-import muster.engine.exam.PracticeResult;
-import muster.sites.exam.PracticeCluster;
+import muster.study.exam.Incident;
+import muster.study.exam.PracticeResult;
+import muster.study.site.PracticeCluster;
 import org.jspecify.annotations.Nullable;
 
 /**

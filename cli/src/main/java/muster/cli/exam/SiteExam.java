@@ -19,23 +19,23 @@ import muster.engine.cluster.Site;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.error.UserException;
-import muster.engine.exam.CommandLog;
-import muster.engine.exam.LastStatus;
-import muster.engine.exam.TypedCommand;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.Evidence;
 import muster.engine.history.Terminology;
+import muster.engine.history.TypedCommand;
 import muster.engine.run.ArmedFaults;
 import muster.engine.run.ClusterHealth;
 import muster.lab.LabSite;
 import muster.sites.K3sCluster;
 import muster.sites.OpenCluster;
 import muster.sites.RegisteredSite;
-import muster.sites.exam.ExamSite;
-import muster.sites.exam.SiteSolution;
 import muster.sites.recovery.OpenFaults;
 import muster.sites.registry.SiteEntry;
 import muster.sites.registry.SiteFaultPolicy;
+import muster.study.exam.CommandLog;
+import muster.study.exam.LastStatus;
+import muster.study.site.ExamSite;
+import muster.study.site.SiteSolution;
 
 /**
  * An exam on a K3s site. The nodes start the servers that the candidate has stopped: at the end of the exam, or without Muster soon after

@@ -14,19 +14,19 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.drill.Step;
 import muster.engine.error.Exit;
-import muster.engine.exam.CommandLog;
-import muster.engine.exam.Incident;
-import muster.engine.exam.PracticeResult;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.report.Findings;
 import muster.lab.LabSite;
 import muster.sites.OpenCluster;
 import muster.sites.cleanup.WorkloadCleanup;
-import muster.sites.exam.PracticeCluster;
-import muster.sites.exam.PractisedSite;
 import muster.sites.recovery.OpenFaults;
 import muster.sites.registry.SiteEntry;
+import muster.study.exam.CommandLog;
+import muster.study.exam.Incident;
+import muster.study.exam.PracticeResult;
+import muster.study.site.PracticeCluster;
+import muster.study.site.PractisedSite;
 
 /**
  * A practice on the etcd and the PostgreSQL pods of a site. The nodes recover at the time limit without Muster, and {@code muster heal} works as

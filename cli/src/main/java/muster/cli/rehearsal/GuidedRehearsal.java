@@ -21,8 +21,8 @@ import muster.engine.fault.ProcessStop;
 import muster.engine.run.StateLock;
 import muster.lab.Lab;
 import muster.pages.runbook.PageStep;
-import muster.pages.view.ExamView;
 import muster.sites.cleanup.FaultRecoveryRunner;
+import muster.study.exam.ExamView;
 
 /** Leads a person through the page of a drill while its fault is active in the lab. The lab recovers afterwards in any case. */
 public final class GuidedRehearsal {

@@ -11,7 +11,7 @@ import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 
 /** Reads a run's {@code report.json}. */
 public final class ReportFile {

@@ -6,7 +6,7 @@ import muster.cli.context.CliContext;
 import muster.engine.drill.DrillDecision;
 import muster.engine.history.RunFacts;
 import muster.engine.history.RunFolder;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 
 /**

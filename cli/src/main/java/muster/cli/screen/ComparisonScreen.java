@@ -1,11 +1,11 @@
 package muster.cli.screen;
 
 import java.util.List;
-import muster.engine.report.comparison.StoreComparison;
 import muster.pages.view.Column;
-import muster.pages.view.ComparisonView;
 import muster.pages.view.PageTable;
 import muster.pages.view.Row;
+import muster.study.comparison.ComparisonView;
+import muster.study.comparison.StoreComparison;
 
 /** Shows the comparison of two stores. */
 public final class ComparisonScreen {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
-import muster.engine.exam.ExamRecord;
-import muster.engine.exam.ExamTask;
-import muster.engine.exam.Grade;
 import muster.engine.history.Member;
-import muster.pages.view.ExamView;
 import muster.sites.registry.SiteEntry;
+import muster.study.exam.ExamRecord;
+import muster.study.exam.ExamTask;
+import muster.study.exam.ExamView;
+import muster.study.exam.Grade;
 
 /** Shows the tasks and the result of an exam. */
 public final class ExamScreen {

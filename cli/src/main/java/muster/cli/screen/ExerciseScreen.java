@@ -1,6 +1,6 @@
 package muster.cli.screen;
 
-import muster.engine.exam.Exercise;
+import muster.study.exam.Exercise;
 
 /** Shows an exercise. */
 public final class ExerciseScreen {

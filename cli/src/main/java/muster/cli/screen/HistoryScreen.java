@@ -3,14 +3,14 @@ package muster.cli.screen;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.pages.history.BudgetReport;
-import muster.pages.history.DrillHistory;
-import muster.pages.history.Indicator;
-import muster.pages.history.Measurement;
-import muster.pages.history.PastRun;
-import muster.pages.history.RunHistory;
-import muster.pages.history.Trend;
-import muster.pages.history.UnreadableRun;
+import muster.study.history.BudgetReport;
+import muster.study.history.DrillHistory;
+import muster.study.history.Indicator;
+import muster.study.history.Measurement;
+import muster.study.history.PastRun;
+import muster.study.history.RunHistory;
+import muster.study.history.Trend;
+import muster.study.history.UnreadableRun;
 
 /** Shows all runs, with one line for each drill and site. */
 public final class HistoryScreen {

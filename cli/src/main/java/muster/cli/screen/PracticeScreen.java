@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
-import muster.engine.exam.PracticeResult;
-import muster.engine.exam.PracticeResult.DebriefLine;
 import muster.engine.history.Member;
-import muster.pages.view.ExamView;
 import muster.sites.registry.SiteEntry;
+import muster.study.exam.ExamView;
+import muster.study.exam.PracticeResult;
+import muster.study.exam.PracticeResult.DebriefLine;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the task and the debriefing of a practice. */

@@ -16,9 +16,9 @@ import java.util.Set;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
-import muster.engine.exam.Incident;
 import muster.engine.history.StateFolder;
-import muster.sites.exam.PracticeCluster;
+import muster.study.exam.Incident;
+import muster.study.site.PracticeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

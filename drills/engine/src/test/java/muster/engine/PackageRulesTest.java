@@ -32,8 +32,7 @@ class PackageRulesTest {
             Map.entry("check", List.of("history")),
             Map.entry("drill", List.of("fault", "check")),
             Map.entry("run", List.of("drill", "fault", "cluster", "history", "command", "error")),
-            Map.entry("report", List.of("drill", "check", "history")),
-            Map.entry("exam", List.of("report", "check", "history", "command")));
+            Map.entry("report", List.of("drill", "check", "history")));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -9,12 +9,12 @@ import muster.pages.view.PageTable;
 import muster.pages.view.ReportView;
 
 /** Writes {@code report.md}, the report for terminals and for Git hosting sites, in the same order as the web page. */
-final class MarkdownPage {
+public final class MarkdownPage {
 
     private static final Template TEMPLATE = Template.markdown("report.md.mustache");
 
     /** The parts that Markdown pages insert without escaping: aligned tables and fenced code. */
-    static final Map<String, Function<Object, String>> HELPERS = Map.of(
+    public static final Map<String, Function<Object, String>> HELPERS = Map.of(
             "aligned", context -> MarkdownTable.of((PageTable) context), "fenced", context -> fenced((Code) context));
 
     private MarkdownPage() {}

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.error.UserException;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.PageFile;

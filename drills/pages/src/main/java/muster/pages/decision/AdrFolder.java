@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.error.UserException;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.error.PageError;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.MarkedText;

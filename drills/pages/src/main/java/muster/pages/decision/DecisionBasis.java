@@ -10,7 +10,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
 import muster.engine.error.UserException;
 import muster.engine.history.RunFacts;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.error.PageError;
 
 /**

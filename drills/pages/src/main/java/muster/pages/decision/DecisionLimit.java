@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.drill.DecisionOption;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.OptionFigure.Kind;
 
 /**

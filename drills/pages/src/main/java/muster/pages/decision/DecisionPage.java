@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import muster.engine.drill.DecisionOption;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.OptionFigure.Kind;
 import muster.pages.decision.RunOptions.OptionCommand;
 import muster.pages.markup.PageFile;

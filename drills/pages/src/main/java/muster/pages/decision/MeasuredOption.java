@@ -12,7 +12,7 @@ import muster.engine.drill.DrillDecision;
 import muster.engine.history.RunFacts;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 
 /**
  * One option of a decision, as one run measured it.

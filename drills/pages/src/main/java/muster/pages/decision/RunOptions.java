@@ -5,7 +5,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
 import muster.engine.history.RunFacts;
 import muster.engine.report.Findings;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 
 /**
  * The decision that one run supports, for the draft in the run's folder.

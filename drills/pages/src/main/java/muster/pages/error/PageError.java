@@ -5,7 +5,6 @@ import muster.engine.error.ErrorTemplate;
 /** The errors of writing pages and decision records. The code of each follows from its name. */
 public enum PageError implements ErrorTemplate {
     ALREADY_DECIDED("{file} has already decided this: {title}"),
-    FOREIGN_FILE("{file} no longer has a generated section; it was not changed"),
     ONE_OPTION_MEASURED(
             "only one option is measured: {measured}. A decision also needs a run of another one, such as {other}"),
     PAGE_CONTAINS_SECRET("nothing was written: the page would still contain {secrets}"),

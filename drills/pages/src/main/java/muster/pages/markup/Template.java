@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A Mustache template of this module. It escapes inserted values for its language, unless the template requests a raw value. A helper is a
+ * A Mustache template, named by its file in this module or by an absolute resource path. It escapes inserted values for its language, unless the template requests a raw value. A helper is a
  * section without content, {@code {{#name}}{{/name}}}. It converts the template's current value to raw text.
  */
 public final class Template {
@@ -54,7 +54,8 @@ public final class Template {
     }
 
     private static String source(String name) {
-        try (InputStream stream = Template.class.getResourceAsStream("/muster/pages/" + name)) {
+        try (InputStream stream =
+                Template.class.getResourceAsStream(name.startsWith("/") ? name : "/muster/pages/" + name)) {
             if (stream == null) {
                 throw new IllegalStateException("unknown template: " + name);
             }

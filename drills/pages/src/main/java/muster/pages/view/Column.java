@@ -8,11 +8,11 @@ package muster.pages.view;
  */
 public record Column(String title, boolean figure) {
 
-    static Column text(String title) {
+    public static Column text(String title) {
         return new Column(title, false);
     }
 
-    static Column figures(String title) {
+    public static Column figures(String title) {
         return new Column(title, true);
     }
 }

@@ -13,18 +13,18 @@ import java.util.List;
 public record PageTable(String caption, List<Column> columns, List<Row> rows) {
 
     /** Collects rows of plain texts. */
-    static final class Builder {
+    public static final class Builder {
         private final String caption;
         private final List<Column> columns;
         private final List<Row> rows = new ArrayList<>();
 
-        Builder(String caption, Column... columns) {
+        public Builder(String caption, Column... columns) {
             this.caption = caption;
             this.columns = List.of(columns);
         }
 
         /** Adds a row with one text for each column. */
-        Builder row(String... texts) {
+        public Builder row(String... texts) {
             Cell[] cells = new Cell[texts.length];
             for (int i = 0; i < texts.length; i++) {
                 cells[i] = cell(i, texts[i], "", columns.get(i).figure() ? "figure" : "");
@@ -33,7 +33,7 @@ public record PageTable(String caption, List<Column> columns, List<Row> rows) {
         }
 
         /** Adds a row with one cell for each column. */
-        Builder row(Cell... cells) {
+        public Builder row(Cell... cells) {
             if (cells.length != columns.size()) {
                 throw new IllegalArgumentException("%d cells for %d columns".formatted(cells.length, columns.size()));
             }
@@ -43,11 +43,11 @@ public record PageTable(String caption, List<Column> columns, List<Row> rows) {
         }
 
         /** Creates a cell for the column at this index. */
-        Cell cell(int column, String text, String note, String css) {
+        public Cell cell(int column, String text, String note, String css) {
             return new Cell(columns.get(column).title(), text, note, css);
         }
 
-        PageTable build() {
+        public PageTable build() {
             return new PageTable(caption, columns, List.copyOf(rows));
         }
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.AdrCheck.Problem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.List;
 import muster.engine.drill.DrillDecision;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.error.PageError;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

@@ -8,7 +8,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
-import muster.engine.report.comparison.JudgedRun;
+import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 
 /** Two recorded runs of {@code etcd-leader-kill}: with the stock timers of etcd and with those of K3s. */

@@ -1,5 +1,0 @@
-/** Compares the same failure in two stores, based on the findings of runs of both. This package reads no files and evaluates no runs. */
-@NullMarked
-package muster.engine.report.comparison;
-
-import org.jspecify.annotations.NullMarked;

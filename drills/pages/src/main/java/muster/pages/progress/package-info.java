@@ -1,5 +1,0 @@
-/** The study plan's checklist: what runs and pages prove, and what a person ticks by hand. */
-@NullMarked
-package muster.pages.progress;
-
-import org.jspecify.annotations.NullMarked;

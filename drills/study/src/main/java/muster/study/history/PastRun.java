@@ -1,0 +1,101 @@
+package muster.study.history;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import muster.engine.check.FaultEffective;
+import muster.engine.check.Quantities;
+import muster.engine.history.Timers;
+import muster.engine.report.Findings;
+import muster.pages.view.RunOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A summary of one run.
+ *
+ * @param run the run's name, such as {@code etcd-leader-kill/2026-11-21T02-03-04Z}
+ * @param drill the drill's name
+ * @param title the drill's title
+ * @param site the site
+ * @param started the start time by the wall clock
+ * @param conditions the conditions that must be equal to compare figures: the number of members and the timers
+ * @param servers the store and the version of its servers, such as {@code etcd 3.5.16}
+ * @param exit the exit code
+ * @param verdict {@code holds}, {@code broken} or {@code undecided}
+ * @param ended describes how the run ended
+ * @param sentence the summary of its findings
+ * @param measurements the measured figures
+ * @param excluded why the trends exclude this run; null if they include it
+ * @param files the names of its existing files for people: report, runbook, decision record
+ */
+public record PastRun(
+        String run,
+        String drill,
+        String title,
+        String site,
+        Instant started,
+        String conditions,
+        String servers,
+        int exit,
+        String verdict,
+        String ended,
+        String sentence,
+        List<Measurement> measurements,
+        @Nullable String excluded,
+        List<String> files) {
+
+    static final int LAST_JUDGED_EXIT = 2;
+
+    static PastRun of(String run, Findings findings, List<String> files) {
+        RunOutcome runOutcome = RunOutcome.of(findings);
+        return new PastRun(
+                run,
+                findings.facts().drill(),
+                findings.facts().title(),
+                findings.facts().site(),
+                findings.facts().started(),
+                conditions(findings),
+                "%s %s".formatted(findings.facts().store(), findings.facts().storeVersion()),
+                findings.exit(),
+                runOutcome.css(),
+                runOutcome.description(),
+                findings.sentence(),
+                List.of(Indicator.values()).stream()
+                        .flatMap(indicator -> indicator.measure(findings).stream())
+                        .toList(),
+                excluded(findings, runOutcome),
+                files);
+    }
+
+    /** Returns the measurement of one figure; empty if the run did not measure it. */
+    public Optional<Measurement> measurement(Indicator indicator) {
+        return measurements.stream()
+                .filter(measurement -> measurement.indicator() == indicator)
+                .findFirst();
+    }
+
+    private static String conditions(Findings findings) {
+        String members = Quantities.count(findings.facts().members().size(), "member");
+        Timers timers = findings.facts().timers();
+        return timers == null
+                ? members
+                : "%s, timers %d/%d ms"
+                        .formatted(
+                                members,
+                                timers.heartbeat().toMillis(),
+                                timers.election().toMillis());
+    }
+
+    private static @Nullable String excluded(Findings findings, RunOutcome runOutcome) {
+        if (findings.exit() > LAST_JUDGED_EXIT) {
+            return runOutcome.description();
+        }
+        return findings.verdicts().stream()
+                .filter(judged -> FaultEffective.isNamed(judged.check())
+                        && !judged.verdict().equals("holds"))
+                .findFirst()
+                .map(judged -> Objects.requireNonNull(judged.why()))
+                .orElse(null);
+    }
+}

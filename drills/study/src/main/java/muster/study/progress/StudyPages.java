@@ -1,0 +1,83 @@
+package muster.study.progress;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import muster.pages.decision.AdrFile;
+import muster.pages.markup.MarkedText;
+import muster.pages.runbook.RunbookFile;
+
+/**
+ * The pages of a person that count for the study plan, by the names of their files.
+ *
+ * @param runbooks the runbook pages
+ * @param decisions the decision records from runs that a person has accepted
+ * @param logs the weekly logs in which a person has written
+ */
+public record StudyPages(List<String> runbooks, List<String> decisions, List<String> logs) {
+
+    private static final int DEPTH = 4;
+
+    private static final Set<String> NOT_ACCEPTED = Set.of("", "proposed", "rejected");
+
+    public StudyPages {
+        runbooks = List.copyOf(runbooks);
+        decisions = List.copyOf(decisions);
+        logs = List.copyOf(logs);
+    }
+
+    /**
+     * Reads the Markdown files in some folders and in the folders below.
+     *
+     * @param folders the folders; one that does not exist has no pages
+     * @throws IOException if a file cannot be read
+     */
+    public static StudyPages in(List<Path> folders) throws IOException {
+        List<String> runbooks = new ArrayList<>();
+        List<String> decisions = new ArrayList<>();
+        List<String> logs = new ArrayList<>();
+        for (Path file : files(folders)) {
+            // A person's folder can contain files in other encodings.
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            String name = String.valueOf(file.getFileName());
+            AdrFile record = new AdrFile(file, text);
+            if (RunbookFile.Stamp.of(text).isPresent()) {
+                runbooks.add(name);
+            } else if (record.isFromRuns() && text.startsWith("---\nweek: ")) {
+                if (hasOwnText(text)) {
+                    logs.add(name);
+                }
+            } else if (record.isFromRuns() && !NOT_ACCEPTED.contains(record.status())) {
+                decisions.add(name);
+            }
+        }
+        return new StudyPages(runbooks, decisions, logs);
+    }
+
+    private static List<Path> files(List<Path> folders) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path folder : folders) {
+            if (Files.isDirectory(folder)) {
+                try (Stream<Path> all = Files.walk(folder, DEPTH)) {
+                    files.addAll(all.filter(file -> file.toString().endsWith(".md") && Files.isRegularFile(file))
+                            .toList());
+                }
+            }
+        }
+        return files.stream().distinct().sorted().toList();
+    }
+
+    /** True if there is more than headings below Muster's part. */
+    private static boolean hasOwnText(String log) {
+        String rest = MarkedText.GENERATED.replace(log, marker -> "");
+        return rest.substring(rest.lastIndexOf("<!-- muster: end -->"))
+                .lines()
+                .skip(1)
+                .anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
+    }
+}
