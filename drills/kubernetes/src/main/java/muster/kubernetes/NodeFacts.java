@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the node's name
  * @param address its cluster-internal IP address; null if it has none yet
- * @param server true if it runs the control plane
+ * @param server true if it runs the control plane or etcd
  * @param etcd true if it is labelled as running embedded etcd
  * @param ready the status of the condition {@code Ready}: {@code True}, {@code False} or {@code Unknown}; null if
  *     the node has no such condition

@@ -43,7 +43,9 @@ final class ObjectFacts {
         return new NodeFacts(
                 name,
                 read(new ObjectField(object, "its InternalIP", address(node)), ObjectField::address, malformed),
-                labels.containsKey(ROLE + "control-plane") || labels.containsKey(ROLE + "master"),
+                labels.containsKey(ROLE + "control-plane")
+                        || labels.containsKey(ROLE + "master")
+                        || "true".equals(labels.get(ROLE + "etcd")),
                 "true".equals(labels.get(ROLE + "etcd")),
                 ready == null ? null : ready.getStatus(),
                 ready == null ? null : ready.getReason(),

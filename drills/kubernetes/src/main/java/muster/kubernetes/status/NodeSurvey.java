@@ -5,66 +5,62 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.history.Timers;
 import muster.kubernetes.error.KubernetesError;
+import muster.kubernetes.settings.ServerLayout;
+import muster.kubernetes.settings.ServerSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a K3s server according to its own files and systemd, read through a shell. The paths and settings
- * are documented by K3s (docs.k3s.io: {@code k3s server}, configuration file, environment file) or defined in its
- * {@code pkg/etcd}.
+ * The state of a K3s server according to its own settings, files and systemd, read through a shell. The paths are
+ * defined in K3s's {@code pkg/etcd}.
  *
  * @param unit the systemd state of {@code k3s.service}: {@code active}, {@code activating}, {@code failed}, …
  * @param restarts how often systemd has restarted it automatically
- * @param data the data directory
+ * @param settings the settings of its next start
  * @param member the name of its etcd member; null if it has none
  * @param wal true if embedded etcd has a write-ahead log there
  * @param sqlite true if there is an SQLite database
- * @param endpoint the scheme of the external datastore's URL; null if none is configured. The rest of the URL
- *     contains a password and is not read
- * @param timers the timers of its etcd
+ * @param obstacles what would keep a fault or a recovery from working there
  */
 public record NodeSurvey(
         String unit,
         long restarts,
-        String data,
+        ServerSettings settings,
         @Nullable String member,
         boolean wal,
         boolean sqlite,
-        @Nullable String endpoint,
-        Timers timers) {
+        Obstacles obstacles) {
 
-    /** The default data directory of K3s (docs.k3s.io: {@code k3s server --data-dir}). */
-    public static final String USUAL_DATA = "/var/lib/rancher/k3s";
+    /** The default data directory of K3s. */
+    public static final String USUAL_DATA = ServerLayout.USUAL.data();
 
-    private static final Duration DEADLINE = Duration.ofSeconds(4);
+    private static final Duration DEADLINE = Duration.ofSeconds(8);
+    private static final String DATABASES = "/server/db/";
 
-    /** The defaults of K3s, which an {@code --etcd-arg} can override (k3s-io/k3s, {@code pkg/etcd/etcd.go}). */
-    private static final Timers K3S = new Timers(Duration.ofMillis(500), Duration.ofMillis(5000));
+    /**
+     * What the server's system does not offer.
+     *
+     * @param elsewhere the database that the running server has open, if its settings name another one; else null
+     * @param mounted true if etcd's directory is a mount point
+     * @param noTokenFile true if the token file is missing or empty
+     * @param readOnlyUnits true if no unit can be added to {@code /etc/systemd/system}
+     * @param lacks the missing programs that a recovery of etcd needs
+     */
+    public record Obstacles(
+            @Nullable String elsewhere,
+            boolean mounted,
+            boolean noTokenFile,
+            boolean readOnlyUnits,
+            List<String> lacks) {
 
-    private static final ShellCommand QUERY = ShellCommand.script("""
-            say() { [ -z "$2" ] || printf '%s %s\\n' "$1" "$2"; }
-            settings=$(systemctl show --property=ExecStart --value k3s
-                cat /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml \\
-                    /etc/systemd/system/k3s.service.env /etc/default/k3s 2>/dev/null)
-            found() { printf '%s\\n' "$settings" | sed -n "$1" | tail -n 1; }
-            data=$(found 's/.*data-dir["=: ]*\\(\\/[^" ;]*\\).*/\\1/p')
-            data=${data:-/var/lib/rancher/k3s}
-            say data "$data"
-            say unit "$(systemctl is-active k3s)"
-            say restarts "$(systemctl show --property=NRestarts --value k3s)"
-            say member "$(cat "$data/server/db/etcd/name" 2>/dev/null)"
-            [ -d "$data/server/db/etcd/member/wal" ] && say wal yes
-            [ -f "$data/server/db/state.db" ] && say sqlite yes
-            say endpoint "$(found 's/.*\\(datastore-endpoint\\|DATASTORE_ENDPOINT\\)[^a-z]*\\([a-z]*\\):\\/\\/.*/\\2/p')"
-            say heartbeat "$(found 's/.*heartbeat-interval=\\([0-9]*\\).*/\\1/p')"
-            say election "$(found 's/.*election-timeout=\\([0-9]*\\).*/\\1/p')"
-            exit 0
-            """);
+        public Obstacles {
+            lacks = List.copyOf(lacks);
+        }
+    }
 
     /**
      * Queries one server.
@@ -74,29 +70,50 @@ public record NodeSurvey(
      * @throws InterruptedException if this thread is interrupted
      */
     public static NodeSurvey of(String node, Shell shell) throws InterruptedException {
-        Shell.Result result = shell.run(QUERY, DEADLINE);
+        ServerSettings settings = ServerSettings.read(node, shell);
+        Shell.Result result = shell.run(settings.stateQuery(), DEADLINE);
         Map<String, String> reported = new HashMap<>();
         result.out().lines().filter(line -> line.contains(" ")).forEach(line -> {
             int space = line.indexOf(' ');
-            reported.put(line.substring(0, space), line.substring(space + 1).strip());
+            reported.merge(
+                    line.substring(0, space), line.substring(space + 1).strip(), (one, more) -> one + " " + more);
         });
-        String data = reported.get("data");
-        if (!result.ok() || data == null) {
-            throw new ClusterException(KubernetesError.SETTINGS_UNREADABLE.with(node, result.describe()));
+        if (!result.ok() || !reported.containsKey("end")) {
+            throw new ClusterException(KubernetesError.SETTINGS_UNREADABLE.with(node, result.errorText()));
         }
+        String restarts = reported.getOrDefault("restarts", "");
+        String lacks = reported.get("lacks");
         return new NodeSurvey(
-                Objects.requireNonNullElse(reported.get("unit"), "unknown"),
-                number(reported.get("restarts"), 0),
-                data,
+                reported.getOrDefault("unit", "unknown"),
+                restarts.matches("\\d{1,9}") ? Long.parseLong(restarts) : 0,
+                settings,
                 reported.get("member"),
                 reported.containsKey("wal"),
                 reported.containsKey("sqlite"),
-                reported.get("endpoint"),
-                new Timers(
-                        Duration.ofMillis(number(
-                                reported.get("heartbeat"), K3S.heartbeat().toMillis())),
-                        Duration.ofMillis(
-                                number(reported.get("election"), K3S.election().toMillis()))));
+                new Obstacles(
+                        reported.get("elsewhere"),
+                        reported.containsKey("mounted"),
+                        reported.containsKey("no-token-file"),
+                        reported.containsKey("read-only-units"),
+                        lacks == null ? List.of() : List.of(lacks.split(" "))));
+    }
+
+    /** Returns the data directory: that of the running server, or else the one that its settings name. */
+    public String data() {
+        String open = obstacles.elsewhere();
+        return open != null && open.contains(DATABASES)
+                ? open.substring(0, open.lastIndexOf(DATABASES))
+                : settings.layout().data();
+    }
+
+    /** Returns the scheme of the external datastore's URL; null if there is none, or if K3s ignores it for its etcd data. */
+    public @Nullable String endpoint() {
+        return wal ? null : settings.datastoreScheme().orElse(null);
+    }
+
+    /** Returns the timers of its etcd. */
+    public Timers timers() {
+        return settings.timers();
     }
 
     /**
@@ -106,7 +123,7 @@ public record NodeSurvey(
      * @throws InterruptedException if this thread is interrupted
      */
     EtcdCertificates certificates(String node, Shell shell) throws InterruptedException {
-        String folder = data + "/server/tls/etcd";
+        String folder = data() + "/server/tls/etcd";
         List<String> files = new ArrayList<>();
         for (String name : List.of("server-ca.crt", "client.crt", "client.key")) {
             Shell.Result file = shell.run(ShellCommand.of("cat", folder + "/" + name), DEADLINE);
@@ -116,9 +133,5 @@ public record NodeSurvey(
             files.add(file.out());
         }
         return new EtcdCertificates(node + ":" + folder, files.get(0), files.get(1), files.get(2));
-    }
-
-    private static long number(@Nullable String text, long otherwise) {
-        return text == null || !text.matches("\\d{1,9}") ? otherwise : Long.parseLong(text);
     }
 }

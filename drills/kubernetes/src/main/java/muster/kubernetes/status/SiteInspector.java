@@ -19,6 +19,7 @@ import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.NodeFacts;
+import muster.kubernetes.settings.ServerLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,14 +66,16 @@ public final class SiteInspector implements AutoCloseable {
      */
     public SiteSnapshot inspect() throws InterruptedException {
         Future<ApiResult> api = threads.submit(this::askApi);
-        List<Future<SurveyResult>> asked = known.isEmpty() ? List.of() : survey(known);
+        List<KnownNode> before = known;
+        List<Future<SurveyResult>> asked = new ArrayList<>(survey(before));
         ApiResult apiResult = get(api);
         if (apiResult.facts() != null) {
             List<KnownNode> seen =
                     apiResult.facts().nodes().stream().map(SiteInspector::known).toList();
-            if (known.isEmpty()) {
-                asked = survey(seen);
-            }
+            asked.addAll(survey(seen.stream()
+                    .filter(node -> before.stream()
+                            .noneMatch(old -> old.server() && old.name().equals(node.name())))
+                    .toList()));
             known = seen;
         }
         Map<String, NodeSurvey> surveys = new TreeMap<>();
@@ -85,6 +88,9 @@ public final class SiteInspector implements AutoCloseable {
                 surveys.put(surveyed.node(), surveyed.survey());
             }
         }
+        known = known.stream()
+                .map(node -> node.with(layout(node.name(), surveys, before)))
+                .toList();
         takeCertificates(surveys, closed);
         return new SiteSnapshot(
                 site,
@@ -163,6 +169,19 @@ public final class SiteInspector implements AutoCloseable {
                 closed.put(each.getKey(), String.valueOf(e.getMessage()));
             }
         }
+    }
+
+    /** Returns the paths and ports of a server; those from an earlier query if it cannot be reached. */
+    private static @Nullable ServerLayout layout(String node, Map<String, NodeSurvey> surveys, List<KnownNode> before) {
+        NodeSurvey survey = surveys.get(node);
+        if (survey != null) {
+            return survey.settings().layout();
+        }
+        return before.stream()
+                .filter(old -> old.name().equals(node))
+                .findFirst()
+                .map(KnownNode::layout)
+                .orElse(null);
     }
 
     private static KnownNode known(NodeFacts node) {

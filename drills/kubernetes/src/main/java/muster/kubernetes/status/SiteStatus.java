@@ -49,7 +49,7 @@ public record SiteStatus(
      * The status of one node.
      *
      * @param node the node's name
-     * @param server true if it runs the control plane
+     * @param server true if it runs the control plane or etcd
      * @param ready the status of its condition {@code Ready}; null if the API server did not report it
      * @param heartbeatSeconds the time since its kubelet last renewed its lease; null if unknown
      * @param version the version of its kubelet

@@ -15,6 +15,7 @@ import muster.engine.error.FakeError;
 import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;
+import muster.kubernetes.settings.RecordedServer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,25 +27,27 @@ class ServerDiscoveryTest {
             "voter https://10.0.0.1:2380 n1-a\nvoter https://10.0.0.2:2380 n2-b\nvoter https://10.0.0.3:2380 n3-c\n";
     private static final List<String> ALL = List.of("n1", "n2", "n3");
 
-    private final Map<String, String> surveys = new HashMap<>();
+    private final Map<String, RecordedServer> surveys = new HashMap<>();
     private final Map<String, String> facts = new HashMap<>();
 
-    /** A server without an entry cannot be reached. Only the second query has an argument: the data directory. */
+    /** A server without an entry cannot be reached. */
     private final ShellOnlyAccess access = node -> (command, limit) -> {
-        String text = (command.words().isEmpty() ? surveys : facts).get(node);
-        if (text == null) {
+        RecordedServer server = surveys.get(node);
+        if (server == null) {
             throw new ClusterException(FakeError.FAILED.with("%s cannot be reached by ssh".formatted(node)));
         }
-        return new Shell.Result(0, text, "");
+        return RecordedServer.answers(command)
+                ? server.run(command, limit)
+                : new Shell.Result(0, facts.getOrDefault(node, ""), "");
     };
 
     /** Two of three servers have lost their data. */
     @BeforeEach
     void loseTwoServers() {
-        surveys.put("n1", "data /data\nunit active\nmember n1-a\nwal yes\n");
+        surveys.put("n1", RecordedServer.installed("-d", "/data").state("unit active\nmember n1-a\nwal yes\n"));
         facts.put("n1", "unit k3s\naddresses 10.0.0.1 10.42.0.1\nauthority ca\n" + VOTERS);
         for (String node : List.of("n2", "n3")) {
-            surveys.put(node, "data /var/lib/rancher/k3s\nunit failed\n");
+            surveys.put(node, RecordedServer.installed().state("unit failed\n"));
             facts.put(node, "unit k3s\naddresses 10.0.0.%s\nauthority ca\n".formatted(node.charAt(1)));
         }
     }
@@ -115,10 +118,14 @@ class ServerDiscoveryTest {
 
     @Test
     void otherDatastores_areRefused() {
-        surveys.put("n1", "data /data\nunit active\nsqlite yes\n");
+        surveys.put("n1", RecordedServer.installed("-d", "/data").state("unit active\nsqlite yes\n"));
         assertRefused(
                 () -> find("n1"), error(KubernetesError.DATASTORE_IS_SQLITE).with("host", "n1"), "ssh n1 journalctl");
-        surveys.put("n1", "data /data\nunit active\nendpoint postgres\n");
+        surveys.put(
+                "n1",
+                RecordedServer.installed("-d", "/data")
+                        .environment("K3S_DATASTORE_ENDPOINT=postgres://db")
+                        .state("unit active\n"));
         assertRefused(
                 () -> find("n1"),
                 error(KubernetesError.DATASTORE_IS_EXTERNAL).with("endpoint", "postgres"),
@@ -136,7 +143,7 @@ class ServerDiscoveryTest {
 
     @Test
     void serverThatStartedANewCluster_isNamedInsteadOfItsQuorum() {
-        surveys.put("n2", "data /data\nunit active\nmember n2-x\nwal yes\n");
+        surveys.put("n2", RecordedServer.installed("-d", "/data").state("unit active\nmember n2-x\nwal yes\n"));
         facts.put("n2", "unit k3s\naddresses 10.0.0.2\nauthority ca\nvoter https://10.0.0.2:2380 n2-x\n");
         assertRefused(
                 () -> find("n1", "n2", "n3"),
@@ -146,7 +153,7 @@ class ServerDiscoveryTest {
 
     @Test
     void twoNamesOfOneServer_areRefused() {
-        surveys.put("old", "data /data\nunit active\nmember n1-a\nwal yes\n");
+        surveys.put("old", RecordedServer.installed("-d", "/data").state("unit active\nmember n1-a\nwal yes\n"));
         facts.put("old", "unit k3s\naddresses 10.0.0.1 10.42.0.1\nauthority ca\n" + VOTERS);
         assertRefused(
                 () -> find("n1", "old", "n2"),

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.command.TestCommand;
 import muster.engine.history.Timers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,12 +26,22 @@ final class NodeSurveyTest {
                 #!/bin/sh
                 case "$*" in
                     is-active*) echo activating && exit 3 ;;
-                    *ExecStart*) cat "$MUSTER_TEST_EXEC" ;;
+                    *FragmentPath*) echo "$MUSTER_TEST_UNIT" ;;
+                    *MainPID*) cat "$MUSTER_TEST_UNIT.pid" ;;
                     *NRestarts*) echo 4 ;;
                 esac
                 """);
         assertThat(program.toFile().setExecutable(true)).isTrue();
-        write("exec", "{ path=/usr/local/bin/k3s ; argv[]=/usr/local/bin/k3s server ; }\n");
+        unit("");
+        write("k3s.service.pid", "0");
+    }
+
+    private void unit(String flags) throws IOException {
+        write("k3s.service", """
+                [Service]
+                EnvironmentFile=-/etc/systemd/system/k3s.service.env
+                ExecStart=/usr/local/bin/k3s server %s $K3S_ARGS
+                """.formatted(flags));
     }
 
     private Path write(String name, String text) throws IOException {
@@ -46,12 +55,15 @@ final class NodeSurveyTest {
     }
 
     private Shell.Result here(ShellCommand command, Duration deadline) throws InterruptedException {
+        // The script prints each path as it would be on a server.
         String moved = command.text()
+                .replace("printf %s \"$1\" |", "printf %s \"${1#" + folder + "}\" |")
                 .replace("/etc/", folder + "/etc/")
                 .replace("/var/lib/rancher", folder + "/var/lib/rancher");
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", moved);
         builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
-        builder.environment().put("MUSTER_TEST_EXEC", folder.resolve("exec").toString());
+        builder.environment()
+                .put("MUSTER_TEST_UNIT", folder.resolve("k3s.service").toString());
         builder.redirectError(ProcessBuilder.Redirect.INHERIT);
         try {
             Process process = builder.start();
@@ -100,19 +112,39 @@ final class NodeSurveyTest {
 
     @Test
     void externalDatastore_isReportedWithoutCredentials() throws Exception {
-        write(
-                "exec",
-                "{ path=/k3s ; argv[]=/k3s server --datastore-endpoint=postgres://kine:secret@db:5432/kubernetes ; }\n");
+        unit("--datastore-endpoint=postgres://kine:secret@db:5432/kubernetes");
         assertThat(survey().endpoint()).isEqualTo("postgres");
         assertThat(survey().toString()).doesNotContain("secret").doesNotContain("kine");
 
-        write("exec", "{ argv[]=/k3s server ; }\n");
+        unit("");
         write("etc/systemd/system/k3s.service.env", "K3S_DATASTORE_ENDPOINT='mysql://u:secret@tcp(db:3306)/k'\n");
         assertThat(survey().endpoint()).isEqualTo("mysql");
 
         write("etc/systemd/system/k3s.service.env", "");
         write("etc/rancher/k3s/config.yaml", "datastore-endpoint: \"https://10.0.0.9:2379,https://10.0.0.8:2379\"\n");
         assertThat(survey().endpoint()).isEqualTo("https");
+        Files.createDirectories(folder.resolve("var/lib/rancher/k3s/server/db/etcd/member/wal"));
+        assertThat(survey().endpoint())
+                .as("K3s ignores it once it has etcd data")
+                .isNull();
+    }
+
+    @Test
+    void runningServer_confirmsItsDataFolder() throws Exception {
+        Path database = write("old/server/db/etcd/member/snap/db", "");
+        Process server = new ProcessBuilder("sleep", "60")
+                .redirectInput(database.toFile())
+                .start();
+        try {
+            write("k3s.service.pid", String.valueOf(server.pid()));
+            assertThat(survey().obstacles().elsewhere()).isEqualTo(database.toString());
+            assertThat(survey().data()).isEqualTo(folder + "/old");
+            Files.createSymbolicLink(folder.resolve("link"), folder.resolve("old"));
+            write("etc/rancher/k3s/config.yaml.d/data.YML", "data-dir: %s/link\n".formatted(folder));
+            assertThat(survey().obstacles().elsewhere()).isNull();
+        } finally {
+            server.destroy();
+        }
     }
 
     @Test
@@ -121,12 +153,8 @@ final class NodeSurveyTest {
             write("var/lib/rancher/k3s/server/tls/etcd/" + name, name + " in PEM\n");
         }
         NodeSurvey survey = survey();
-        assertThat(survey.data()).isEqualTo(folder + "/var/lib/rancher/k3s");
-        // The survey's data folder is already below the test's folder.
-        EtcdCertificates read = survey.certificates(
-                "n1",
-                (command, deadline) ->
-                        here(TestCommand.of(command.text().replace(folder.toString() + "/var", "/var")), deadline));
+        assertThat(survey.data()).isEqualTo("/var/lib/rancher/k3s");
+        EtcdCertificates read = survey.certificates("n1", this::here);
         assertThat(read.key()).isEqualTo("client.key in PEM\n");
         assertThat(read.authority()).isEqualTo("server-ca.crt in PEM\n");
         assertThat(read.toString()).doesNotContain("PEM");

@@ -16,6 +16,7 @@ import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.LeaseFacts;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeFacts;
+import muster.kubernetes.settings.RecordedServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +56,10 @@ final class SiteDiagnosisTest {
     }
 
     private static NodeSurvey surveyed(boolean wal, boolean sqlite, @Nullable String endpoint) {
-        return new NodeSurvey("active", 0, "/var/lib/rancher/k3s", null, wal, sqlite, endpoint, TIMERS);
+        return RecordedServer.installed()
+                .environment(endpoint == null ? "" : "K3S_DATASTORE_ENDPOINT=%s://db".formatted(endpoint))
+                .state("unit active\n" + (wal ? "wal yes\n" : "") + (sqlite ? "sqlite yes\n" : ""))
+                .survey();
     }
 
     private static ClusterStatus etcd(int voters, int reachable) {
@@ -177,7 +181,11 @@ final class SiteDiagnosisTest {
     void unreadyNodeAndFailedUnit_areFindings() {
         everyServerIsSurveyed();
         nodes.set(1, server("n2", "Unknown", null));
-        surveys.put("n2", new NodeSurvey("failed", 3, "/d", null, true, false, null, TIMERS));
+        surveys.put(
+                "n2",
+                RecordedServer.installed()
+                        .state("unit failed\nrestarts 3\nwal yes\n")
+                        .survey());
         SiteStatus status = judge(etcd(3, 2), listed("n1", "n2", "n3"));
         assertThat(status.findings())
                 .containsExactly(

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import muster.engine.cluster.ManualStep;
@@ -20,6 +21,7 @@ import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.recover.RecoveryEntry;
+import muster.kubernetes.settings.RecordedServer;
 import muster.kubernetes.status.KnownNode;
 import muster.sites.K3sCluster;
 import muster.sites.SiteContext;
@@ -37,20 +39,20 @@ class RecoverableSiteTest {
     @TempDir
     Path folder;
 
-    private final Map<String, String> surveys = new HashMap<>();
+    private final Map<String, RecordedServer> surveys = new HashMap<>();
     private final Map<String, String> facts = new HashMap<>();
 
-    /** Only the query for a server's cluster has an argument. */
-    private final ShellOnlyAccess access = node -> (command, limit) ->
-            new Shell.Result(0, (command.words().isEmpty() ? surveys : facts).getOrDefault(node, ""), "");
+    private final ShellOnlyAccess access = node -> (command, limit) -> RecordedServer.answers(command)
+            ? Objects.requireNonNull(surveys.get(node)).run(command, limit)
+            : new Shell.Result(0, facts.getOrDefault(node, ""), "");
 
     /** Two of three servers have lost their data. */
     @BeforeEach
     void loseTwoServers() {
-        surveys.put("n1", "data /data\nunit active\nmember n1-a\nwal yes\n");
+        surveys.put("n1", RecordedServer.installed("-d", "/data").state("unit active\nmember n1-a\nwal yes\n"));
         facts.put("n1", "unit k3s\naddresses 10.0.0.1\nauthority ca\n" + VOTERS);
         for (String node : List.of("n2", "n3")) {
-            surveys.put(node, "data /data\nunit failed\n");
+            surveys.put(node, RecordedServer.installed("-d", "/data").state("unit failed\n"));
             facts.put(node, "unit k3s\naddresses 10.0.0.%s\nauthority ca\n".formatted(node.charAt(1)));
         }
     }
@@ -86,7 +88,6 @@ class RecoverableSiteTest {
 
     @Test
     void plan_rebuildsFromTheServerWithDataAndLeavesOutLostServers() throws Exception {
-        // The recovery's own survey has an argument, too.
         facts.merge("n1", "wal yes\nterm 4\nindex 90\nroom 1000000000\n", String::concat);
         RecoveryEntry.Started plan = new QuorumRecoveryPlanner(
                         site(), access, new QuorumRecoveryPlanner.Choices(null, List.of("n3"), null))
@@ -107,7 +108,7 @@ class RecoverableSiteTest {
 
     @Test
     void serverThatStartedANewCluster_isNamedInsteadOfItsQuorum() throws Exception {
-        surveys.put("n2", "data /data\nunit active\nmember n2-x\nwal yes\n");
+        surveys.put("n2", RecordedServer.installed("-d", "/data").state("unit active\nmember n2-x\nwal yes\n"));
         facts.put("n2", "unit k3s\naddresses 10.0.0.2\nauthority ca\nvoter https://10.0.0.2:2380 n2-x\n");
         RecoverableSite site = site();
         assertThatThrownBy(() -> site.servers(access))
