@@ -1,6 +1,5 @@
 package muster.cli;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,22 +50,8 @@ final class ClusterDrillTest {
     @Test
     void switchover_losesNoWritesAndRestoresReplication() throws Exception {
         Typed run = typed("run", "postgres-switchover", "--site", "drilled", "--confirm", "drilled");
-        // The length of the write outage depends on the machine, and so does whether its pauses make the result
-        // undecided. Lost writes do not.
-        String verdicts = "exit %d: %s; %s"
-                .formatted(
-                        run.exit(),
-                        run.err().lines().reduce("", (before, last) -> last),
-                        run.out()
-                                .lines()
-                                .filter(line -> line.matches("  [a-z-]+ +(holds|BROKEN|undecided) .*"))
-                                .collect(joining("; ")));
-        assertThat(run.exit()).as(verdicts + run.err() + run.out()).isIn(0, 1, 2);
-        assertThat(run.out())
-                .as(verdicts)
-                .containsPattern("lost-writes +holds")
-                .containsPattern("redundancy-returns +(holds|undecided)")
-                .containsPattern("an\\s+SSH\\s+tunnel\\s+to\\s+its\\s+node");
+        SoundRun.require(run, state, "postgres-switchover");
+        assertThat(run.out()).containsPattern("an\\s+SSH\\s+tunnel\\s+to\\s+its\\s+node");
         Typed again = typed("reconcile", "--site", "drilled", "--dry-run");
         assertThat(again.exit()).as(again.err()).isZero();
         assertThat(again.err()).contains("Nothing to reconcile");
@@ -95,10 +80,8 @@ final class ClusterDrillTest {
                 runbook: {symptom: none, first: none, decide: none, verify: none}
                 """);
         Typed run = typed("run", drill.toString(), "--site", "drilled", "--confirm", "drilled");
-        assertThat(run.exit()).as(run.err() + run.out()).isIn(0, 2);
+        SoundRun.require(run, state, "alone");
         assertThat(run.out())
-                .containsPattern("fault-effective +holds")
-                .containsPattern("redundancy-returns +(holds|undecided)")
                 .containsPattern("secondary-lost-writes +holds")
                 .containsPattern("node-partition begins, with postgres-[01] on\\s+it")
                 .containsPattern("the last of [0-9 ]+ writes? that it\\s+acknowledged\\s+while");
@@ -121,7 +104,7 @@ final class ClusterDrillTest {
                 runbook: {symptom: none, first: none, decide: none, verify: none}
                 """);
         Typed run = typed("run", drill.toString(), "--site", "drilled", "--confirm", "drilled");
-        assertThat(run.exit()).as(run.err() + run.out()).isIn(0, 2);
+        SoundRun.require(run, state, "paused");
         assertThat(Files.readString(state.resolve("runs/paused/latest/metrics.om")))
                 .containsPattern("etcd_server_has_leader\\{instance=\"n1\"")
                 .containsPattern("etcd_server_has_leader\\{instance=\"n2\"")

@@ -183,13 +183,8 @@ final class HostsOnServersTest {
                 .isZero();
         for (String drill : List.of("etcd-leader-kill", "etcd-leader-stop")) {
             Typed run = muster("run", drill, "--site", "old");
-            // Three clusters share one machine. How long no write was acknowledged, and whether the load was steady
-            // before the fault, depend on its speed. Lost writes do not.
-            assertThat(run.exit()).as(run.out() + run.err()).isIn(0, 1, 2);
-            assertThat(run.out())
-                    .containsPattern("lost-writes +holds")
-                    .containsPattern("fault-effective +holds")
-                    .contains(nodes.getFirst().name() + " is reached through a tunnel");
+            SoundRun.require(run, folder.resolve("state"), drill);
+            assertThat(run.out()).contains(nodes.getFirst().name() + " is reached through a tunnel");
         }
         assertThat(muster("run", "etcd-quota-full", "--site", "old").err()).contains("quota-full");
         assertThat(muster("status", "--site", "old").exit()).isZero();

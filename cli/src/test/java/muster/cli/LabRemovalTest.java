@@ -12,10 +12,12 @@ import muster.lab.Lab;
 import muster.lab.LabSpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab cannot be removed while a drill runs in it. */
+@Tag("servers")
 final class LabRemovalTest {
 
     private static final String DRILL = "etcd-leader-kill/20260101T000000Z (process 1 of somebody)";

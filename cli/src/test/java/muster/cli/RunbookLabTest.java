@@ -25,10 +25,12 @@ import muster.pages.runbook.PageCommand;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every command that only reads, of every page for the lab, in a healthy lab. */
+@Tag("servers")
 class RunbookLabTest {
 
     @TempDir

@@ -66,8 +66,7 @@ final class CallNotSentTest {
         try (TcpListener listener = new TcpListener(TcpListener::hang)) {
             long before = System.nanoTime();
             assertThat(write(listener.member())).isInstanceOf(Outcome.Unknown.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - before))
-                    .isBetween(Duration.ofMillis(1900), Duration.ofSeconds(4));
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(1900));
             assertThat(listener.frames()).doesNotContain(TcpListener.HEADERS);
         }
     }

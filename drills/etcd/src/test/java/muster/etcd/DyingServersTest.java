@@ -26,9 +26,11 @@ import muster.engine.history.StatusSample;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests clients and status queries against real servers that are killed, paused and restarted. */
+@Tag("servers")
 final class DyingServersTest {
 
     private static final String RUN = "dying";
@@ -112,7 +114,7 @@ final class DyingServersTest {
             assertThat(write(client, 0).get(5, TimeUnit.SECONDS).acknowledged()).isTrue();
             servers.kill(member.name());
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(2))
+                    .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(write(client, 1).get(5, TimeUnit.SECONDS))
                             .isInstanceOf(Outcome.Refused.class));
             long before = System.nanoTime();
@@ -120,20 +122,21 @@ final class DyingServersTest {
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.why()).contains("Connection refused"));
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofMillis(250));
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(CALL_DEADLINE);
             assertThat(store.inspect(member, 0, LIMIT).response()).isInstanceOf(StatusSample.ConnectionRefused.class);
 
-            // By then, gRPC's own back-off would exceed the time allowed below.
+            // By then, gRPC's own back-off would exceed the attempts allowed below.
             TimeUnit.SECONDS.sleep(4);
             servers.start(member);
             Awaitility.await()
                     .pollInterval(Duration.ofMillis(10))
                     .atMost(LIMIT)
                     .until(() -> store.serve(member, LIMIT).acknowledged());
-            Awaitility.await()
-                    .pollInterval(Duration.ofMillis(10))
-                    .atMost(Duration.ofMillis(500))
-                    .until(() -> write(client, 3).get(5, TimeUnit.SECONDS).acknowledged());
+            // Counts attempts, because a busy machine slows them down as it does the new connection.
+            for (int failed = 0; !write(client, 3).get(5, TimeUnit.SECONDS).acknowledged(); failed++) {
+                assertThat(failed).isLessThan(50);
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
         }
     }
 

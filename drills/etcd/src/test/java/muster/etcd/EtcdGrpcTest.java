@@ -20,10 +20,12 @@ import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the store contract on a real etcd that offers only gRPC and requires client certificates, like the one in K3s. */
+@Tag("servers")
 final class EtcdGrpcTest extends StoreContract {
 
     private static final Duration DEADLINE = Duration.ofSeconds(3);

@@ -13,12 +13,14 @@ import muster.engine.history.Quorum;
 import muster.engine.run.ClusterStatus;
 import muster.engine.run.Endpoints;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the status of real clusters in states that operators report. */
+@Tag("servers")
 final class EtcdInspectorTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(1);

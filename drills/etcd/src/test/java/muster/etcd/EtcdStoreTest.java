@@ -10,9 +10,11 @@ import muster.engine.cluster.StoreContract;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the store contract on three real etcd servers. */
+@Tag("contract")
 final class EtcdStoreTest extends StoreContract {
 
     private static EtcdServers servers;

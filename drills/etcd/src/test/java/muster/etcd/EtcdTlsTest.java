@@ -18,12 +18,14 @@ import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the store contract on a real etcd that requires client certificates, with a SEC1 key as K3s writes it. */
+@Tag("servers")
 final class EtcdTlsTest extends StoreContract {
 
     private static final Duration DEADLINE = Duration.ofSeconds(3);

@@ -12,9 +12,11 @@ import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests status queries to servers that are not etcd, or do not answer. */
+@Tag("servers")
 final class MemberQueryTest {
 
     private static final Duration DEADLINE = Duration.ofMillis(600);

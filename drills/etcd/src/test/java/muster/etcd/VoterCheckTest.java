@@ -10,9 +10,11 @@ import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests on real etcd servers that members are compared by their IDs, never by their number. */
+@Tag("servers")
 final class VoterCheckTest {
 
     private static final Suggestion NEXT = Suggestion.of("muster status --site prod");

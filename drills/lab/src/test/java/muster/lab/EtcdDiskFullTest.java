@@ -18,10 +18,12 @@ import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk-full fault on etcd members that have separate disks. */
+@Tag("servers")
 final class EtcdDiskFullTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(30);

@@ -14,10 +14,12 @@ import muster.engine.command.TestCommand;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fault that fills etcd's quota. It affects all members at once, so SiteContract does not cover it. */
+@Tag("servers")
 final class FullQuotaTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(60);

@@ -14,10 +14,12 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab as seen by a JVM that runs in its namespaces, as the launcher starts it. */
+@Tag("servers")
 final class InsideLabTest {
 
     @TempDir

@@ -20,10 +20,12 @@ import java.util.stream.LongStream;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starting and removing labs. */
+@Tag("servers")
 final class LabEndTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(10);

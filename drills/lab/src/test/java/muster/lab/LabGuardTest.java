@@ -18,10 +18,12 @@ import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guard on a real node. Checks the assumptions of the protocol's model. */
+@Tag("servers")
 final class LabGuardTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(30);

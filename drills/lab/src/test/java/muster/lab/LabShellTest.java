@@ -12,10 +12,12 @@ import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shells on the lab's nodes. */
+@Tag("contract")
 final class LabShellTest extends ShellContract {
 
     @TempDir

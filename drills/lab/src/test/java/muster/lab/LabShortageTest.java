@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every fault of the lab is reverted while the lab's folder is full or read-only. The members' data are on separate disks. Inside the lab, a
  * small in-memory file system replaces the folder.
  */
+@Tag("servers")
 final class LabShortageTest {
 
     private static final Duration AMPLE = Duration.ofMinutes(3);

@@ -19,10 +19,12 @@ import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab as an etcd site: the site contract, and the output of the lab's scripts. */
+@Tag("contract")
 final class LabSiteTest extends SiteContract {
 
     /** The lab's folder: a name that would run a program if a shell evaluated it. */

@@ -18,10 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import muster.engine.error.UserException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab with three members in a folder whose path contains a space and a quote. These tests inject no faults. */
+@Tag("servers")
 final class LabTest {
 
     @TempDir

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections between the lab's client and the machine's network, through which the machine's monitoring observes a drill in the lab. */
+@Tag("servers")
 final class MachineNetworkTest {
 
     @TempDir

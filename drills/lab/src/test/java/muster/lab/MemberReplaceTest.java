@@ -17,12 +17,14 @@ import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replacing an etcd member that has lost its data with an empty one. */
+@Tag("servers")
 final class MemberReplaceTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(60);

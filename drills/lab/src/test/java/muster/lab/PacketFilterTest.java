@@ -26,10 +26,12 @@ import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packets that the lab's filters drop and pass. Rules of other programs stay unchanged. */
+@Tag("servers")
 final class PacketFilterTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(10);

@@ -14,10 +14,12 @@ import muster.engine.command.TestCommand;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk-full fault on a PostgreSQL primary and a standby that have separate disks. */
+@Tag("servers")
 final class PostgresDiskFullTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(60);

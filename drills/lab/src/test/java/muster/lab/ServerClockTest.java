@@ -19,12 +19,14 @@ import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clock-jump fault on a PostgreSQL server, in a lab started with {@code --clocks}. */
+@Tag("servers")
 final class ServerClockTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(60);

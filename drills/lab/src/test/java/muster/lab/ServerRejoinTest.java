@@ -22,10 +22,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a PostgreSQL server rejoins after an absence: never as a second primary, and without losing the rows that only it had. */
+@Tag("servers")
 final class ServerRejoinTest {
 
     private static final Pattern KEPT = Pattern.compile("a copy of its former data is kept in (.*)");

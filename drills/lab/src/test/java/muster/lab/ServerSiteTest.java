@@ -12,10 +12,12 @@ import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lab as a PostgreSQL site: the site contract, on a primary and two standbys. */
+@Tag("contract")
 final class ServerSiteTest extends SiteContract {
 
     private static final Duration AMPLE = Duration.ofSeconds(10);

@@ -28,9 +28,11 @@ import muster.postgres.error.PostgresError;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Client outcomes and the leadership view when a primary is killed or paused and its standby is promoted. */
+@Tag("servers")
 final class FailoverTest {
 
     private static final String RUN = "failover";

@@ -8,8 +8,10 @@ import muster.engine.history.Member;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The store contract on a real primary with a streaming standby. */
+@Tag("contract")
 final class PostgresStoreTest extends StoreContract {
 
     private static PostgresServers servers;

@@ -20,10 +20,12 @@ import muster.engine.history.Member;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares our metrics with those of Debian's {@code prometheus-postgres-exporter}, for a real primary and its standby. */
+@Tag("servers")
 final class ServerMetricsTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);

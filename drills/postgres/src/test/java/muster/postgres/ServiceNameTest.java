@@ -10,9 +10,11 @@ import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
 import muster.postgres.connection.PostgresAccess;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Standbys that connect to their primary through a service name, while Muster uses a different address. */
+@Tag("servers")
 class ServiceNameTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(3);

@@ -19,9 +19,11 @@ import muster.postgres.connection.PostgresAccess;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outcomes of synchronous commits whose standby is down or paused. */
+@Tag("servers")
 final class SynchronousCommitTest {
 
     private static final String RUN = "synchronous";

@@ -10,8 +10,10 @@ import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.TraceContext;
 import muster.postgres.connection.PostgresAccess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("servers")
 final class TracedStatementsTest {
 
     private static final String RUN = "traced";

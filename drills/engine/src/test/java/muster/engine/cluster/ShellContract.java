@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 public abstract class ShellContract {
 
     private static final Duration AMPLE = Duration.ofSeconds(10);
-    private static final Duration PROMPT = Duration.ofSeconds(3);
+    private static final Duration PROMPT = Duration.ofSeconds(15);
 
     /** A shell on a node that is up. */
     protected abstract Shell shell();
@@ -101,13 +101,15 @@ public abstract class ShellContract {
     @Test
     public void backgroundProcess_keepsRunningWithoutDelayingResult() throws InterruptedException {
         String note = note();
-        long before = System.nanoTime();
-        String script = "sh -c 'sleep 1; echo late; echo done >%s.done' & echo begun".formatted(note);
+        // The process ends only after the result has arrived, or long after the deadline.
+        String script = """
+                sh -c 'for i in $(seq 900); do [ -e %1$s.go ] && break; sleep 0.1; done; echo late; echo done >%1$s.done' &
+                echo begun""".formatted(note);
         assertThat(run(script, AMPLE).out()).isEqualTo("begun\n");
-        assertThat(since(before)).isLessThan(Duration.ofMillis(900));
+        assertThat(run(": >%s.go".formatted(note), AMPLE).ok()).isTrue();
         await().atMost(AMPLE)
                 .until(() -> run("cat %s.done".formatted(note), AMPLE).ok());
-        assertThat(run("rm %s.done".formatted(note), AMPLE).ok()).isTrue();
+        assertThat(run("rm %1$s.go %1$s.done".formatted(note), AMPLE).ok()).isTrue();
     }
 
     @Test

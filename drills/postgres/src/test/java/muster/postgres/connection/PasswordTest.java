@@ -16,12 +16,14 @@ import muster.postgres.PostgresServers;
 import muster.postgres.status.PostgresInspector;
 import muster.postgres.status.PostgresStatus;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that requests the password itself gets it only if its certificate was verified. */
+@Tag("servers")
 class PasswordTest {
 
     private static final String SECRET = "open sesame";

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The report says for each transaction in the losing server's WAL what became of its changes. */
+@Tag("servers")
 class CommitAccountTest {
 
     @TempDir

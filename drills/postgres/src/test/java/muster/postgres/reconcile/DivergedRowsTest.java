@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import muster.postgres.truth.Truth;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the reported diverged rows and their changes with the results of pg_waldump and plain queries. Runs
  * {@code -Dmuster.diverged.runs=20} different loads; 2 in the test command.
  */
+@Tag("servers")
 class DivergedRowsTest {
 
     private static final List<String> ROWS = List.of(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Split brains that operators meet, each in a database of its own. A folder in {@code src/test/resources/field} has the statements before the
  * fork ({@code 0.sql}), on the loser ({@code 1.sql}) and on the winner ({@code 2.sql}).
  */
+@Tag("servers")
 class FieldCasesTest {
 
     private static final Path CASES = Path.of("src/test/resources/field");

@@ -16,6 +16,7 @@ import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.status.PostgresInspector;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Inspecting a database never runs users' code with superuser rights. The trap is a function that creates a file if a superuser runs it. All
  * database objects that can call a function implicitly call the trap.
  */
+@Tag("servers")
 class ForeignCodeTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);

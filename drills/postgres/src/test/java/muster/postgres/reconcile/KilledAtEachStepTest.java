@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A SIGKILL between any two steps of a reconciliation loses no row, and the reconciliation can be completed. Each of two reconciliations is killed
  * before every second step, so that the process that resumes it completes more than one step.
  */
+@Tag("servers")
 class KilledAtEachStepTest {
 
     @TempDir

@@ -13,10 +13,12 @@ import java.util.List;
 import muster.engine.error.FakeError;
 import muster.engine.error.UserException;
 import muster.postgres.reconcile.Unsalvageable.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every commit in the losing server's log is salvaged, or its loss is accepted explicitly. */
+@Tag("servers")
 class LostCommitsTest {
 
     private static final String WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'";

@@ -15,10 +15,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A database with an unusual name, encoding or setting is salvaged like any other. One that cannot be read blocks no others. */
+@Tag("servers")
 class OddDatabasesTest {
 
     private static final List<String> NAMES =

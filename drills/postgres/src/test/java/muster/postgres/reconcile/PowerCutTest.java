@@ -23,10 +23,12 @@ import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a power failure, the check must report lost writes for a server without fsync, and none for a server with fsync. */
+@Tag("servers")
 class PowerCutTest {
 
     private static final String RUN = "power";

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * schemas, from the seed {@code -Dmuster.splits.first=1} on, 20 on each pair of servers. The files are applied to the winner, and to copies of it
  * on newer versions of PostgreSQL.
  */
+@Tag("servers")
 class RandomSplitBrainTest {
 
     private static final int TRANSACTIONS = 30;

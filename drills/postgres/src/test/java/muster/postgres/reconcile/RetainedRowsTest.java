@@ -11,10 +11,12 @@ import java.util.Optional;
 import muster.engine.error.ClusterException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.error.PostgresError;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Salvages rows from the data of a killed primary that was replaced. */
+@Tag("servers")
 class RetainedRowsTest {
 
     @TempDir

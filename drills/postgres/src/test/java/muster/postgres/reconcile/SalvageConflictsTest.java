@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A salvage applies what fits to the winner, and leaves the rest to a person. It never changes the meaning of a row of the winner. */
+@Tag("servers")
 class SalvageConflictsTest {
 
     @TempDir

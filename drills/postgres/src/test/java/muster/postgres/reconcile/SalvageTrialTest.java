@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A salvage is tried on a copy of the winner's data, because only the server itself knows whether a row is possible. */
+@Tag("servers")
 class SalvageTrialTest {
 
     @TempDir

@@ -12,10 +12,12 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.error.PostgresError;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operator mistakes and unusable servers are reported clearly. */
+@Tag("servers")
 class UnusableServersTest {
 
     @TempDir

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import muster.postgres.connection.PostgresAccess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The WAL of every supported version shows the same transactions and rows. */
+@Tag("servers")
 class WalVersionsTest {
 
     @TempDir

@@ -21,9 +21,11 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The status of servers that Muster did not start and knows only by their addresses. Runs the suggested commands. */
+@Tag("servers")
 class ForeignClusterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -13,9 +13,11 @@ import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The step for a former primary that wrote past the fork. Runs the suggested command, and checks that the server then follows. */
+@Tag("servers")
 class FormerPrimaryTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

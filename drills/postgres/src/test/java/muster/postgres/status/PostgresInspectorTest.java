@@ -17,11 +17,13 @@ import muster.postgres.RetentionSettings;
 import muster.postgres.connection.PostgresAccess;
 import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The status of real servers through a series of failures. */
+@Tag("servers")
 final class PostgresInspectorTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

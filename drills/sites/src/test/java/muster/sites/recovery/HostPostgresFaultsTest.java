@@ -35,10 +35,12 @@ import muster.sites.hosts.HostServerScript;
 import muster.sites.hosts.PostgresFaultHosts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults in real servers on separate hosts, without systemd. */
+@Tag("servers")
 final class HostPostgresFaultsTest {
 
     private static final PostgresAccess ACCESS = new PostgresAccess(TestHost.SUPERUSER, TestHost.PASSWORD, "disable");

@@ -30,10 +30,12 @@ import muster.postgres.reconcile.StepJournal;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers on separate hosts, configured as an operator does it: db1 is the old primary, db2 was promoted, db3 still follows db1. */
+@Tag("servers")
 final class HostReconciliationTest {
 
     private static final PostgresAccess ACCESS = new PostgresAccess(TestHost.SUPERUSER, TestHost.PASSWORD, "disable");

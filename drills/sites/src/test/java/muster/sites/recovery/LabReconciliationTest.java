@@ -22,10 +22,12 @@ import muster.postgres.reconcile.SplitBrain;
 import muster.postgres.reconcile.StepJournal;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The servers of a lab in which each has its own disk. p1 is the old primary, and p2 was promoted. */
+@Tag("servers")
 final class LabReconciliationTest {
 
     private static final Duration AMPLE = Duration.ofMinutes(2);

@@ -31,10 +31,12 @@ import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers with the scripts of the pods: pg-0 is the old primary, and pg-1 was promoted. */
+@Tag("servers")
 final class PodReconciliationTest {
 
     private static final PostgresAccess ACCESS = new PostgresAccess("muster", TestPod.PASSWORD, "disable");

@@ -17,9 +17,11 @@ import muster.lab.LabSite;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
 import muster.study.exam.Incident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("servers")
 class IncidentInjectorTest {
 
     /** With {@code -Dmuster.seeds=100}, the incidents of that many seeds follow the one of each kind. */

@@ -17,10 +17,12 @@ import muster.engine.report.Report;
 import muster.engine.report.SampleEvidence;
 import muster.telemetry.PrometheusServer;
 import muster.telemetry.metrics.RunMetrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the sample run, in which m2 is down from 5 s to 20 s, with real rules that Prometheus evaluates. */
+@Tag("servers")
 final class AlertReplayTest {
 
     private static final PrometheusIntervals USUAL =

@@ -25,9 +25,11 @@ import muster.engine.history.RunFolder;
 import muster.engine.report.SampleEvidence;
 import muster.engine.run.TestPulse;
 import muster.telemetry.DebianServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("servers")
 final class LiveMetricsTest {
 
     private final Evidence evidence = SampleEvidence.leaderKill();

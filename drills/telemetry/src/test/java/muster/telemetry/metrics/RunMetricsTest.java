@@ -27,9 +27,11 @@ import muster.engine.report.Report;
 import muster.engine.report.Reporter;
 import muster.engine.report.SampleEvidence;
 import muster.telemetry.PrometheusServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("servers")
 final class RunMetricsTest {
 
     private static final int RUNS = 100;
