@@ -53,6 +53,9 @@
     <!-- Netty and jctools read memory through sun.misc.Unsafe; ArchUnit and Awaitility may load agents. Like Muster itself, the tests run with the
          first compiler and the serial collector: they take a quarter less processor time. -->
     <muster.test.jvm>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</muster.test.jvm>
+    <!-- The tags of tests that need something from the environment; the profiles below clear them. -->
+    <muster.without.cluster>cluster</muster.without.cluster>
+    <muster.without.drills>drills</muster.without.drills>
     <!-- For a quick compile: -Dmuster.errorprone=-g -->
     <muster.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=muster</muster.errorprone>
   </properties>
@@ -350,6 +353,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${muster.test.jvm}</argLine>
+            <excludedGroups>${muster.without.cluster},${muster.without.drills}</excludedGroups>
             <failIfNoTests>false</failIfNoTests>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
@@ -441,6 +445,56 @@
   </build>
 
   <profiles>
+    <!-- Tests on a real cluster, where the environment names one. -->
+    <profile>
+      <id>cluster</id>
+      <activation>
+        <property>
+          <name>env.MUSTER_TEST_SSH_CONFIG</name>
+        </property>
+      </activation>
+      <properties>
+        <muster.without.cluster>none</muster.without.cluster>
+      </properties>
+    </profile>
+    <!-- Tests on the metrics of real drills, where the environment names some. -->
+    <profile>
+      <id>drills</id>
+      <activation>
+        <property>
+          <name>env.MUSTER_TEST_METRICS</name>
+        </property>
+      </activation>
+      <properties>
+        <muster.without.drills>none</muster.without.drills>
+      </properties>
+    </profile>
+    <!-- What a stage of verify runs: tests on the existing classes, with their reports in a folder of the stage. -->
+    <profile>
+      <id>built</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <reportsDirectory>${project.build.directory}/surefire-reports/${muster.reports}</reportsDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What the launcher builds: the command alone. Neither tests nor the libraries that only they need are fetched. -->
     <profile>
       <id>command</id>

@@ -16,8 +16,6 @@
   <properties>
     <!-- picocli-codegen claims no annotation, so the lint key "processing" would name every other annotation in the code. -->
     <muster.lint>all,-processing</muster.lint>
-    <!-- Changed by the profile below. -->
-    <muster.tests.without>cluster</muster.tests.without>
   </properties>
 
   <dependencies>
@@ -97,13 +95,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${muster.tests.without}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
@@ -175,19 +166,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Commands on a real cluster, where the environment names one. -->
-    <profile>
-      <id>cluster</id>
-      <activation>
-        <property>
-          <name>env.MUSTER_TEST_SSH_CONFIG</name>
-        </property>
-      </activation>
-      <properties>
-        <muster.tests.without>none</muster.tests.without>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -1,4 +1,4 @@
-# The same acceptance tests on K3s itself: three virtual machines with K3s's own installer, and ./verify pointed at them.
+# The same acceptance tests on K3s itself: three virtual machines with K3s's own installer, and ./verify --full pointed at them.
 # Written for forks; it has not run where Muster is developed.
 name: K3s
 on:
@@ -16,7 +16,7 @@ concurrency:
 jobs:
   acceptance:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 240
     env:
       CHANNEL: ${{ inputs.channel || 'stable' }}
     steps:
@@ -69,7 +69,7 @@ jobs:
           sudo env JAVA_HOME="$JAVA_HOME" PATH="$PATH" \
               MUSTER_TEST_KUBECONFIG="$HOME/kubeconfig" MUSTER_TEST_CONTEXT=default \
               MUSTER_TEST_SSH_CONFIG="$HOME/.ssh/servers" MUSTER_TEST_NODE=n1 \
-              MUSTER_TEST_K3S="$HOME/k3s" ./verify --install
+              MUSTER_TEST_K3S="$HOME/k3s" ./verify --full --install
       - name: What the servers say
         if: failure()
         run: |
@@ -83,4 +83,4 @@ jobs:
           name: logs
           path: |
             cli/target/*.log
-            **/target/surefire-reports/*.txt
+            **/target/surefire-reports/**/*.txt

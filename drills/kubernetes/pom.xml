@@ -49,20 +49,8 @@
     </dependency>
   </dependencies>
 
-  <properties>
-    <!-- Changed by the profile below. -->
-    <muster.tests.without>cluster</muster.tests.without>
-  </properties>
-
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${muster.tests.without}</excludedGroups>
-        </configuration>
-      </plugin>
       <!-- The API server of the tests, for the command line's. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -77,19 +65,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Tests on a real cluster's nodes, where the environment names one. -->
-    <profile>
-      <id>cluster</id>
-      <activation>
-        <property>
-          <name>env.MUSTER_TEST_SSH_CONFIG</name>
-        </property>
-      </activation>
-      <properties>
-        <muster.tests.without>none</muster.tests.without>
-      </properties>
-    </profile>
-  </profiles>
 </project>

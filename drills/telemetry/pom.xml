@@ -57,36 +57,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <properties>
-    <!-- Changed by the profile below. -->
-    <muster.tests.without>drills</muster.tests.without>
-  </properties>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${muster.tests.without}</excludedGroups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- Tests on the metrics of real drills, where the environment names some. -->
-    <profile>
-      <id>drills</id>
-      <activation>
-        <property>
-          <name>env.MUSTER_TEST_METRICS</name>
-        </property>
-      </activation>
-      <properties>
-        <muster.tests.without>none</muster.tests.without>
-      </properties>
-    </profile>
-  </profiles>
 </project>

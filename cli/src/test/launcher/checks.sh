@@ -41,11 +41,10 @@ all() {
 
 # within SECONDS COMMAND...: repeats the command until it succeeds; fails after SECONDS.
 within() {
-    within_left=$(($1 * 20))
+    within_end=$(($(date +%s) + $1))
     shift
     until "$@"; do
-        within_left=$((within_left - 1))
-        [ "$within_left" -gt 0 ] || return 1
+        [ "$(date +%s)" -le "$within_end" ] || return 1
         sleep 0.05
     done
 }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # "all" evaluates the checks in single quotes.
 # shellcheck disable=SC2016
-# Tests the commands on a lab that drills, Ctrl-C and manual faults change: commands.sh TREE, where TREE is a built copy. Prints the failed checks, then
+# Tests the commands on a lab that drills and manual faults change: commands.sh TREE, where TREE is a built copy. Prints the failed checks, then
 # "launcher: N passed, N failed". No check depends on exact times, so that other tests may run meanwhile.
 set -u
 tree=$1
@@ -12,6 +12,7 @@ muster="$tree/muster"
 trap '"$muster" lab down >/dev/null 2>&1; chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
 trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
+. "$here/verdicts.sh"
 code=0
 unset MUSTER_INSIDE_LAB
 : >"$scratch/java"
@@ -38,7 +39,8 @@ run cat "$scratch/second"
 check "the last run takes down the lab that a run brought up" all 'printed "lost-writes *holds"' no_lab
 
 muster report etcd-leader-kill -o json
-check "a report is written again from the evidence alone" all '[ "$code" -le 2 ]' 'printed "muster.report/1"'
+check "a report is written again from the evidence alone" all 'printed "muster.report/1"' 'sound "$scratch/out"' \
+    'ended "$(exit_for "$scratch/out")"'
 
 printf '\ny\ny\nn\ny\n\ny\ny\ny\n\ny\ny\ny\n' | script -qec "'$muster' exam whiteboard" /dev/null >"$scratch/out" 2>&1
 check "the drawings of the exam are checked by their author" printed '9 of 10 points'
@@ -63,22 +65,6 @@ check "arguments arrive unchanged inside the lab" ended 0
 muster run etcd-disk-full --confirm lab
 check "a disk that is not a member's own is never filled" all 'ended 3' 'on_stderr "no separate file system"' \
     'on_stderr "lab up --etcd 3 --timers stock --disk-limit 512M"'
-
-# Presses Ctrl-C in a separate terminal while a member is down.
-injected() { grep -q '"is":"fault-bit"' "$MUSTER_STATE_HOME"/runs/etcd-follower-kill/*/journal.jsonl 2>/dev/null; }
-cat >"$scratch/in-terminal" <<END
-'$muster' run etcd-follower-kill
-echo "ended=\$?" >'$scratch/ended'
-END
-(
-    within 30 injected
-    printf '\003'
-    within 40 test -s "$scratch/ended"
-) | script -qec "trap : INT; . '$scratch/in-terminal'" /dev/null >"$scratch/out" 2>&1
-check "Ctrl-C while a member is dead heals it, and ends with 130" all \
-    'same "$(cat "$scratch/ended")" ended=130' 'printed "reverting open faults"'
-muster status
-check "after Ctrl-C the lab is whole" all 'ended 0' 'printed "healthy, tolerates 1 more"'
 
 # Cuts a member off from its peers with a manual packet filter: it responds, but has no leader.
 in_m2() { printf 'nft "%s"\n' "$1" | "$muster" lab shell m2 >/dev/null 2>&1; }

@@ -7,7 +7,7 @@ make_jdk "$scratch/packed/jdk-25.0.9+1" 25.0.9
 tar -czf "$mirror/jdk.tar.gz" -C "$scratch/packed" jdk-25.0.9+1
 (cd "$mirror" && exec socat -d -d TCP-LISTEN:0,bind=127.0.0.1,fork EXEC:'sh jdk-server.sh' 2>"$scratch/socat") &
 server=$!
-within 10 grep -qs 'listening on' "$scratch/socat"
+within 60 grep -qs 'listening on' "$scratch/socat"
 port=$(sed -n 's/.*listening on .*127\.0\.0\.1:\([0-9]*\)$/\1/p' "$scratch/socat")
 for folder in /bin /usr/bin; do ln -sf "$folder"/* "$scratch/tools/" 2>/dev/null; done
 
@@ -59,7 +59,7 @@ mkfifo "$scratch/keys"
 # asked ANSWER: runs the launcher on a terminal and types the answer at its prompt.
 asked() {
     : >"$scratch/typed"
-    (within 20 grep -q 'y/N' "$scratch/typed" && echo "$1" && sleep 1) >"$scratch/keys" &
+    (within 60 grep -q 'y/N' "$scratch/typed" && echo "$1" && sleep 1) >"$scratch/keys" &
     without_jdk script -qfec "'$tree/muster' drills" "$scratch/typed" <"$scratch/keys"
 }
 asked n

@@ -13,6 +13,7 @@ muster="$tree/muster"
 trap '"$muster" lab down >/dev/null 2>&1; chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
 trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
+. "$here/verdicts.sh"
 code=0
 unset MUSTER_INSIDE_LAB
 : >"$scratch/java"
@@ -27,7 +28,7 @@ left_all() {
     done
 }
 
-# On a busy machine, pauses of Muster itself can make a check inconclusive: such a drill gets a second try.
+# On a busy machine, pauses of Muster itself can make a check inconclusive: such a drill gets a second try, which verify lists at its end.
 drill() {
     name=$1
     if [ -e "$MUSTER_STATE_HOME/runs/$name" ]; then
@@ -35,10 +36,29 @@ drill() {
     else
         muster run "$name" --confirm lab -o json
     fi
-    [ "$code" != 2 ] || muster run "$name" --confirm lab -o json
+    if ended 2; then
+        check "the undecided run of $name loses nothing, has its effect, and is recovered" ran_soundly "$name"
+        echo "repeated: $name, whose first run was undecided"
+        muster run "$name" --confirm lab -o json
+    fi
     check "the drill $name holds, and leaves its evidence and nothing else" all 'ended 0' 'left_all "$name"' \
         'same "$(grep -c "\"verdict\" : \"holds\"" "$scratch/out")" "$(grep -c "\"verdict\" :" "$scratch/out")"' \
         'printed "\"unhealed\" : \[ \]"' 'grep -q "workload-removed.*\"left\":0" "$MUSTER_STATE_HOME/runs/$name/latest/journal.jsonl"'
+}
+
+# asked TIMES PROMPT: exit 0 if the terminal has shown the prompt that often.
+asked() { [ "$(grep -c -e "$2" "$scratch/out")" -ge "$1" ]; }
+
+# answer TIMES PROMPT TEXT: types the text once the prompt has appeared that often.
+answer() { within 60 asked "$1" "$2" && echo "$3"; }
+
+# press_enter PROMPT END: presses Enter once for each prompt until END appears, for at most five minutes.
+press_enter() {
+    pressed=0 give_up=$(($(date +%s) + 300))
+    until printed "$2" || [ "$(date +%s)" -gt "$give_up" ]; do
+        if asked $((pressed + 1)) "$1"; then echo && pressed=$((pressed + 1)); fi
+        sleep 0.5
+    done
 }
 
 muster lab up --postgres 2 --disk-limit 512M
@@ -50,6 +70,9 @@ check "status tells a healthy lab" all 'ended 0' 'printed "healthy, tolerates 1 
 if [ "$(id -u)" != 0 ]; then
     muster tour
     check "the tour shows three failures" all '[ "$code" -le 2 ]' 'printed "3 of 3: Two PostgreSQL primaries"' 'printed "learned"'
+    for name in etcd-leader-kill etcd-quorum-loss postgres-split-brain; do
+        check "$name of the tour loses nothing, has its effect, and is recovered" sound "$MUSTER_STATE_HOME/runs/$name/latest/report.json"
+    done
 fi
 # The drills for K3s and Patroni need a cluster.
 [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/etcd-*.yaml "$tree"/drills/catalog/postgres-*.yaml
@@ -68,21 +91,22 @@ if [ "$(id -u)" != 0 ]; then
     muster exam check
     check "a result that was edited by hand is found" all 'ended 1' 'printed "Kill an etcd member: the evidence shows: passed"'
     # With this seed, the process of m2 ends after 15 s.
-    again() { for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do ! printed "$1" || return 0; echo; sleep 3; done; }
+    : >"$scratch/out"
     (
-        within 60 printed 'notice something'
-        again 'Which member'
-        echo m1 && sleep 1 && echo b && sleep 1 && echo m2 && sleep 1 && echo a
-        within 20 printed 'Repair it'
+        press_enter 'notice something: ' 'Which member'
+        answer 1 'Which member' m1
+        answer 1 'What happened' b
+        answer 2 'Which member' m2
+        answer 2 'What happened' a
+        within 60 printed 'Repair it'
         "$muster" lab up >/dev/null 2>&1
-        again 'again: muster practice'
+        press_enter 'and press Enter: \|check again: ' 'again: muster practice'
     ) | script -qec "'$muster' practice --seed 59" /dev/null >"$scratch/out" 2>&1
     check "a person finds and repairs a failure, and gets the times" all 'printed "You repaired it"' 'printed "m2: its process ended"' 'printed "1 wrong"'
     # Enter runs the next command of the page.
-    (
-        within 60 printed 'Enter runs it'
-        until printed 'and verified it\|ended the\|recovered the lab\|recovery failed'; do echo && sleep 1; done
-    ) | script -qec "'$muster' runbook rehearse postgres-failover" /dev/null >"$scratch/out" 2>&1
+    : >"$scratch/out"
+    press_enter 'Enter runs it' 'and verified it\|ended the\|recovered the lab\|recovery failed' |
+        script -qec "'$muster' runbook rehearse postgres-failover" /dev/null >"$scratch/out" 2>&1
     check "a person who follows the page of a failover repairs it" all 'printed "Mitigated after"' 'printed "and verified it"'
     rm -r "$MUSTER_STATE_HOME/runs/exam" "$MUSTER_STATE_HOME/runs/practice"
 fi

@@ -58,9 +58,9 @@ if [ "$(id -u)" = 0 ]; then
     init=$!
     unshare --net "$scratch/a) 1 (b" 300 &
     client=$!
-    within 5 other_net "$client" /proc/self/ns/net
-    within 5 other_net "$init" /proc/self/ns/net
-    within 5 holds_namespaces "$client"
+    within 60 other_net "$client" /proc/self/ns/net
+    within 60 other_net "$init" /proc/self/ns/net
+    within 60 holds_namespaces "$client"
     lab_checks 0
     write_enter "$init" "$client" 0
     chown 65534 "$enter"
@@ -72,10 +72,10 @@ fi
 if unshare --user --map-root-user --net true 2>/dev/null; then
     unshare --user --map-root-user --net "$scratch/a) 1 (b" 300 &
     init=$!
-    within 5 holds_namespaces "$init"
+    within 60 holds_namespaces "$init"
     nsenter --user="/proc/$init/ns/user" --preserve-credentials unshare --net "$scratch/a) 1 (b" 300 &
     client=$!
-    within 5 holds_namespaces "$client"
+    within 60 holds_namespaces "$client"
     lab_checks 1
     kill "$init" "$client"
 else

@@ -1,39 +1,33 @@
-# Sourced by verify, after the build and the other tests: tests a lab with one K3s server from start to removal. It runs a K3s-compatible program
+# Sourced by verify: tests a lab with one K3s server from start to removal. It runs a K3s-compatible program
 # built from the local practice cluster, or the real k3s program that MUSTER_TEST_K3S names.
 
 lab_k3s_state=
 
-# lab_k3s_stage HOME SCRATCH: counts the tests that it runs; if it cannot run them, records the reason in $untested.
-lab_k3s_stage() {
-    lab_k3s_home=$1
-    lab_k3s_program=${MUSTER_TEST_K3S:-"$2/k3s"}
-    practice_state=${RIG:-/var/tmp/muster-rig}
-    if [ "$(id -u)" != 0 ]; then
-        no_lab_k3s "it needs root"
-    elif ! command -v systemd-nspawn >/dev/null || ! command -v debootstrap >/dev/null; then
-        no_lab_k3s "the packages systemd-container and debootstrap are missing"
-    elif [ -n "${MUSTER_TEST_K3S:-}" ]; then
-        test_lab_k3s "$2"
-    elif ! [ -x "$practice_state/k3s" ] || ! [ -d "$practice_state/base/usr/lib/cni" ]; then
-        no_lab_k3s "no k3s program is named by MUSTER_TEST_K3S"
-    elif sh "$1/cli/src/test/launcher/practice-k3s.sh" "$practice_state" "$lab_k3s_program"; then
-        test_lab_k3s "$2"
-        rm -f "$lab_k3s_program"
-    else
-        no_lab_k3s "no program of K3s's shape can be made from the practice cluster"
+stage_lab_k3s() {
+    lab_k3s_program=${MUSTER_TEST_K3S:-"$scratch/k3s"}
+    if [ -z "${MUSTER_TEST_K3S:-}" ]; then
+        find_practice_cluster || return 0
+        # The program is made from files that the practice cluster creates when it starts for the first time.
+        if ! [ -d "$practice_state/base/usr/lib/cni" ]; then
+            enter_cluster || return 0
+            leave_cluster
+        fi
+        sh "$scripts/practice-k3s.sh" "$practice_state" "$lab_k3s_program" ||
+            no_cluster "MUSTER_TEST_K3S names no k3s program, and none can be made from the practice cluster" || return 0
     fi
+    is_root || no_cluster "a lab of K3s servers needs root" || return 0
+    require verify "$installing" systemd-nspawn debootstrap || no_cluster "a lab of K3s servers lacks packages" || return 0
+    test_lab_k3s "$scratch"
 }
 
-no_lab_k3s() { echo "a lab of K3s servers: $1" >>"$untested"; }
-
 # lab_k3s WORDS...: runs muster with a separate state directory.
-lab_k3s() { MUSTER_STATE_HOME="$lab_k3s_state" "$lab_k3s_home/muster" "$@" </dev/null; }
+lab_k3s() { MUSTER_ALLOW_UNSTEADY=1 MUSTER_STATE_HOME="$lab_k3s_state" "$home/muster" "$@" </dev/null; }
 
 lab_k3s_up() { lab_k3s lab up --k3s 1 --k3s-program "$lab_k3s_program"; }
 
 test_lab_k3s() {
     lab_k3s_state="$1/lab of k3s"
-    lab_k3s_log="$lab_k3s_home/cli/target/verify-lab-k3s.log"
+    lab_k3s_log="$home/cli/target/verify-lab-k3s.log"
     {
         count "an up of a K3s lab that is killed leaves no machine, and the next down clears it" lab_k3s_killed
         count "a K3s lab of one server comes up" lab_k3s_up
@@ -51,7 +45,7 @@ test_lab_k3s() {
 link_of_lab_k3s() { cat "$lab_k3s_state/lab-k3s/link" 2>/dev/null; }
 
 lab_k3s_killed() {
-    MUSTER_STATE_HOME="$lab_k3s_state" "$lab_k3s_home/muster" lab up --k3s 1 --k3s-program "$lab_k3s_program" </dev/null &
+    MUSTER_STATE_HOME="$lab_k3s_state" "$home/muster" lab up --k3s 1 --k3s-program "$lab_k3s_program" </dev/null &
     up=$!
     seconds=180
     until link=$(link_of_lab_k3s) && [ -e "/sys/class/net/$link" ]; do
@@ -89,7 +83,9 @@ lab_k3s_found() { lab_k3s_up 2>"$lab_k3s_state/found" && grep -q 'is already up'
 # On a busy machine, pauses of Muster itself can make a check undecided: then the drill gets a second try.
 lab_k3s_drill() {
     lab_k3s run etcd-leader-kill --site lab-k3s --confirm lab-k3s && return 0
-    [ $? = 2 ] && lab_k3s run etcd-leader-kill --site lab-k3s --confirm lab-k3s
+    [ $? = 2 ] || return 1
+    echo "repeated: etcd-leader-kill in the K3s lab, whose first run was undecided" >>"$scratch/repeated"
+    lab_k3s run etcd-leader-kill --site lab-k3s --confirm lab-k3s
 }
 
 lab_k3s_refuses_another() {

@@ -1,22 +1,29 @@
-# Sourced by verify after the build: tests the launcher and the commands on copies of the project, in a path with a space, as an ordinary user and, where
-# the result can differ, as root as well. The results of drills depend on exact times, so only checks that do not may run beside them, at a lower priority.
+# Sourced by verify: the stages that test the launcher and the commands. They work on copies of the project, in a path with a space, as an ordinary user
+# and, where the result can differ, as root as well.
+# shellcheck disable=SC2154 # verify shares its variables
 
 ordinary=65534
-tests="$home/cli/src/test/launcher"
 
-# copy_tree PLACE [OPTION]: copies the sources and the build; OPTION is one of tar's.
+is_root() { [ "$(id -u)" = 0 ]; }
+
+# copy_tree PLACE OWNER [OPTION]: copies the sources and the build, unless PLACE exists; OPTION is one of tar's.
 copy_tree() {
-    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude=surefire-reports ${2:+"$2"} .) | (cd "$1" && tar -xpf -)
-    [ "$(id -u)" != 0 ] || [ "$1" = "$of_root" ] || chown -R "$ordinary:$ordinary" "$1"
+    [ ! -d "$1" ] || return 0
+    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude=surefire-reports --exclude=newer-servers ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
+    ! is_root || chown -R "$2:$2" "$1"
 }
+
+user_copy() { copy="$scratch/of a user/muster" && copy_tree "$copy" "$ordinary"; }
+root_copy() { of_root="$scratch/of root/muster" && copy_tree "$of_root" 0; }
 
 # as_ordinary COMMAND...: runs the command as an ordinary user with a separate home directory, passed to Java by an option.
 as_ordinary() {
-    if [ "$(id -u)" = 0 ]; then
+    if is_root; then
+        chown "$ordinary:$ordinary" "$user_home"
         set -- setpriv --reuid="$ordinary" --regid="$ordinary" --clear-groups \
             env HOME="$user_home" MAVEN_OPTS="-Duser.home=$user_home" "$@"
     fi
-    ${execute:-} "$@"
+    "$@"
 }
 
 # add_up COMMAND...: runs a script of tests, prints its output, and adds its numbers to the totals.
@@ -25,42 +32,28 @@ add_up() {
     add_log "$scratch/launcher"
 }
 
-of_root="$scratch/of root/muster" copy="$scratch/of a user/muster" clean="$scratch/a clean copy/muster" metrics="$scratch/metrics"
-copy_tree "$copy"
-mkdir "$metrics"
-[ "$(id -u)" != 0 ] || chown "$ordinary:$ordinary" "$metrics"
+# as_user SCRIPT WORD...: runs a script of tests on the ordinary user's copy.
+as_user() {
+    user_copy
+    user_script=$1
+    shift
+    add_up as_ordinary sh "$copy/cli/src/test/launcher/$user_script" "$copy" "$@"
+}
 
-# A sample of the drills, one for each kind of fault and recovery; drills.sh without names runs them all.
-sample='etcd-leader-kill etcd-leader-isolate postgres-cascading-lag postgres-failover postgres-split-brain postgres-sync-standby-lost postgres-zombie-primary'
-if [ "$(id -u)" = 0 ]; then
-    copy_tree "$of_root"
-    add_up sh "$tests/drills.sh" "$of_root" etcd-quorum-loss
-else
-    sample="etcd-quorum-loss $sample"
-fi
-# With exec, the signal of an early end reaches the script, which then takes its lab down.
-# shellcheck disable=SC2086 # the names are to be split
-(execute='exec' && as_ordinary env --default-signal=INT,QUIT MUSTER_KEEP_METRICS="$metrics" sh "$copy/cli/src/test/launcher/drills.sh" "$copy" $sample) \
-    >"$scratch/drills" 2>&1 &
-drills=$!
-others=$background
-background="$others $drills"
+stage_lint() { add_up sh "$scripts/lint.sh" "$home"; }
+stage_smoke() { as_user smoke.sh; }
+stage_commands() { as_user commands.sh; }
+stage_recovery() { as_user promises.sh; }
 
-# Tests a first start from a copy without a build, with the Maven repository that the build above has filled.
-copy_tree "$clean" --exclude=target
-if [ "$(id -u)" = 0 ]; then
-    mkdir "$user_home/.m2"
-    cp -r "${HOME:-/root}/.m2/repository" "$user_home/.m2/"
-    chown -R "$ordinary:$ordinary" "$user_home"
-fi
+# first_start TREE, second_start TREE: exit 0 if the launcher builds, and if it says nothing.
 first_start() {
-    as_ordinary nice "$clean/muster" --version >"$scratch/out" 2>"$scratch/err" &&
+    as_ordinary "$1/muster" --version >"$scratch/out" 2>"$scratch/err" &&
         grep -q '^muster: building' "$scratch/err" && [ -s "$scratch/out" ] && return 0
     cat "$scratch/err" >&2
     return 1
 }
 second_start() {
-    as_ordinary "$clean/muster" --version >"$scratch/out" 2>"$scratch/err" && ! [ -s "$scratch/err" ] && return 0
+    as_ordinary "$1/muster" --version >"$scratch/out" 2>"$scratch/err" && ! [ -s "$scratch/err" ] && return 0
     cat "$scratch/err" >&2
     return 1
 }
@@ -71,42 +64,83 @@ cache_in_use() {
     cat "$scratch/out" >&2
     return 1
 }
-count "a clean copy builds itself at its first start, as an ordinary user" first_start
-count "the second start says nothing" second_start
-count "the ahead-of-time cache fits" cache_in_use "$clean"
-count "it also fits a copy in another folder" cache_in_use "$copy"
-echo 'another JDK' >"$clean/cli/target/muster.aot.jdk"
-count "a cache of another JDK is ignored without a message" second_start
-# The launcher's record matches, but the cache is broken: the JVM must ignore it without a message.
-: >"$clean/cli/target/muster.aot"
-echo "$java_home$jdk_build" >"$clean/cli/target/muster.aot.jdk"
-count "a broken cache is ignored without a message" second_start
 
-# These tests change their copy.
-add_up as_ordinary nice sh "$clean/cli/src/test/launcher/tests.sh" "$clean" "$untested"
+stage_launcher() {
+    # These tests change their copy.
+    changed="$scratch/a changed copy/muster"
+    copy_tree "$changed" "$ordinary"
+    count "the ahead-of-time cache fits a copy in another folder" cache_in_use "$changed"
+    echo 'another JDK' >"$changed/cli/target/muster.aot.jdk"
+    count "a cache of another JDK is ignored without a message" second_start "$changed"
+    # The launcher's record matches, but the cache is broken: the JVM must ignore it without a message.
+    : >"$changed/cli/target/muster.aot"
+    echo "$java_home$jdk_build" >"$changed/cli/target/muster.aot.jdk"
+    count "a broken cache is ignored without a message" second_start "$changed"
+    add_up as_ordinary sh "$changed/cli/src/test/launcher/tests.sh" "$changed" "$untested"
+    if is_root; then
+        root_copy
+        add_up sh "$scripts/tests.sh" "$of_root" "$untested"
+    fi
+    add_up sh "$scripts/verify-checks.sh" "$home"
+}
 
-add_up as_ordinary nice sh "$copy/cli/src/test/launcher/secrets.sh" "$copy"
-if [ "$(id -u)" = 0 ]; then
-    add_up nice sh "$tests/other-users.sh" "$of_root" 0
-    add_up nice sh "$tests/other-users.sh" "$copy" "$ordinary"
-    add_up nice sh "$tests/tests.sh" "$of_root" "$untested"
-    add_up nice sh "$tests/install.sh" "$home" "$scratch" "$untested"
-else
-    echo "what other users reach of a lab: only root can act as another user" >>"$untested"
-    echo "installing packages, and that no server of the host's starts: only root may install" >>"$untested"
-fi
+stage_install() {
+    # Tests a first start from a copy without a build, with the Maven repository that the build has filled.
+    clean="$scratch/a clean copy/muster"
+    if is_root; then
+        mkdir "$user_home/.m2"
+        cp -r "${HOME:-/root}/.m2/repository" "$user_home/.m2/"
+        chown -R "$ordinary:$ordinary" "$user_home"
+    fi
+    copy_tree "$clean" "$ordinary" --exclude=target
+    count "a clean copy builds itself at its first start, as an ordinary user" first_start "$clean"
+    count "the second start says nothing" second_start "$clean"
+    count "the ahead-of-time cache fits" cache_in_use "$clean"
+    if is_root; then
+        add_up sh "$scripts/install.sh" "$home" "$scratch" "$untested"
+    else
+        echo "installing packages, and that no server of the host's starts: only root may install" >>"$untested"
+    fi
+}
 
-wait "$drills"
-background=$others
-add_log "$scratch/drills"
+stage_users() {
+    as_user secrets.sh
+    if is_root; then
+        root_copy
+        add_up sh "$scripts/other-users.sh" "$of_root" 0
+        add_up sh "$scripts/other-users.sh" "$copy" "$ordinary"
+    else
+        echo "what other users reach of a lab: only root can act as another user" >>"$untested"
+    fi
+}
 
-stage "Commands and recovery"
-add_up as_ordinary sh "$copy/cli/src/test/launcher/commands.sh" "$copy"
-add_up as_ordinary sh "$copy/cli/src/test/launcher/promises.sh" "$copy"
+# Runs one drill for each kind of fault and recovery. Their results depend on exact times.
+stage_drills() {
+    set -- etcd-leader-kill etcd-leader-isolate postgres-cascading-lag postgres-failover postgres-split-brain postgres-sync-standby-lost \
+        postgres-zombie-primary
+    export MUSTER_KEEP_METRICS="$scratch/metrics"
+    mkdir "$MUSTER_KEEP_METRICS"
+    if is_root; then
+        chown "$ordinary:$ordinary" "$MUSTER_KEEP_METRICS"
+        root_copy
+        add_up env -u MUSTER_KEEP_METRICS sh "$scripts/drills.sh" "$of_root" etcd-quorum-loss
+    else
+        set -- etcd-quorum-loss "$@"
+    fi
+    as_user drills.sh "$@"
+    rm -rf "$target/verify-metrics"
+    cp -r "$MUSTER_KEEP_METRICS" "$target/verify-metrics"
+    unset MUSTER_KEEP_METRICS
+}
 
-stage Cluster
-add_up sh "$tests/cluster-tests.sh" "$home" "$untested" "$scratch"
-# The lab of K3s servers uses files that the practice cluster makes when it starts for the first time.
-lab_k3s_stage "$home" "$scratch"
-# Uses the build's folders, like the tests on the cluster.
-dashboards_stage "$home" "$metrics"
+stage_catalog() {
+    as_user catalog.sh lab "$untested"
+    if [ "$with_cluster" = no ]; then
+        echo "the drills for a K3s cluster: --no-cluster" >>"$untested"
+    elif enter_cluster; then
+        # Applies the manifests, which some drills need.
+        java_tests manifests cluster -Dtest='ManifestsTest#apply_*'
+        add_up sh "$scripts/catalog.sh" "$home" cluster "$untested"
+        leave_cluster
+    fi
+}

@@ -1,0 +1,94 @@
+# Sourced by verify: builds, and runs Java tests on that build.
+# shellcheck disable=SC2034,SC2154 # verify shares its variables
+
+# How long a test class without a tag may take. The slowest takes a sixth of this on two idle cores.
+untagged_seconds=120
+
+# build_is_current: exit 0 if the stage "build" has passed on the sources as they are; a deleted file makes its directory newer.
+build_is_current() {
+    [ -e "$target/verified" ] && [ -e "$target/muster.jar" ] || return 1
+    [ -z "$(find "$home/pom.xml" "$home/.mvn" "$home/cli" "$home/drills" "$home/k8s-manifests/postgres/server" \
+        \( -name target -o -path '*/src/test/launcher' -o -path '*/cli/bench' \) -prune -o \
+        \( -type f -o -path '*/src/*' -o -path '*/drills/catalog' \) ! -name README.md -newer "$target/verified" -print -quit)" ]
+}
+
+# maven LOG WORD...: runs Maven, and prints the lines of its log that show progress.
+maven() {
+    maven_log=$1
+    shift
+    echo "log: $maven_log"
+    {
+        mvn -B -ntp -fae -Dstyle.color=never -f "$home/pom.xml" "$@" </dev/null 2>&1
+        echo $? >"$scratch/maven"
+    } | tee "$maven_log" | grep --line-buffered -E '^\[(ERROR|WARNING)|Tests run:.*(in |Skipped: [1-9])|BUILD'
+    [ "$(cat "$scratch/maven")" = 0 ]
+}
+
+# Maven does not compile again only because the compiler's options differ. Classes that the launcher has compiled since verify's last build
+# would never get the static checks.
+discard_unchecked_classes() {
+    for classes in "$home"/cli/target/*classes "$home"/drills/*/target/*classes; do
+        if [ ! -e "$target/verify.log" ] || [ -n "$(find "$classes" -name '*.class' -newer "$target/verify.log" -print -quit 2>/dev/null)" ]; then
+            rm -rf "$classes"
+        fi
+    done
+}
+
+# Fails on a warning, on unformatted code, and on a test that does not compile.
+stage_build() {
+    rm -f "$target/verified"
+    discard_unchecked_classes
+    # Creating this folder later would change the time of its parent, which counts as a source.
+    mkdir -p "$home/drills/catalog/target"
+    : >"$target/verified.new"
+    maven "$target/verify.log" -T 2 -DskipTests verify || build_broken=yes
+    count "the build and its static checks" test -z "$build_broken"
+    [ -z "$build_broken" ] || return 0
+    # Completes the build as the launcher does, so that it does not build again, and starts faster.
+    log="$target/verify-startup.log"
+    train
+    touch -r "$target/verified.new" "$target/stamp"
+    mv "$target/verified.new" "$target/verified"
+}
+
+# java_tests NAME TAG WORD...: runs the Java tests with this tag on the existing build, and counts them from their reports. The tag "none()" stands
+# for the tests without one. The words go to Maven.
+java_tests() {
+    java_name=$1 java_tag=$2
+    shift 2
+    rm -rf "$home/cli/target/surefire-reports/$java_name" "$home"/drills/*/target/surefire-reports/"$java_name"
+    count "Maven's run of the tests in $java_name" maven "$target/verify-$java_name.log" -P built -Dmuster.reports="$java_name" -Dgroups="$java_tag" \
+        -Dmaven.test.failure.ignore=true "$@" test
+    count_reports "$home" "$java_name"
+}
+
+stage_unit() {
+    java_tests unit 'none()' -T 2 -Djunit.jupiter.execution.timeout.default="$untagged_seconds"
+    require_reports "$home" unit ''
+    limit_classes "$home" unit "$untagged_seconds"
+}
+
+stage_contracts() {
+    java_tests contracts contract -T 2 -DforkCount=2
+    require_reports "$home" contracts contract
+}
+
+# Each module has two JVMs for its tests, because these mostly wait for servers.
+stage_servers() {
+    case $(uname -m) in
+        x86_64 | aarch64) ;;
+        *) echo "PostgreSQL 16 to 18: there are no servers for $(uname -m)" >>"$untested" ;;
+    esac
+    java_tests servers 'servers & !contract' -T 2 -DforkCount=2
+    require_reports "$home" servers servers
+}
+
+# The stage "drills" leaves the metrics of its runs here.
+metrics_are_current() { [ -n "$(find "$target/verify-metrics" -name '*.om' -newer "$target/verified" 2>/dev/null)" ] && build_is_current; }
+
+stage_dashboards() {
+    export MUSTER_TEST_METRICS="$target/verify-metrics"
+    java_tests dashboards drills -Dtest="$(tagged drills "$home")"
+    unset MUSTER_TEST_METRICS
+    require_reports "$home" dashboards drills
+}

@@ -1,0 +1,120 @@
+# Sourced by verify: the list of stages, and which of them the command line selects. Stage NAME is the function stage_NAME.
+# shellcheck disable=SC2034,SC2154 # verify shares its variables
+
+# Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text.
+stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
+build|quick|3||compile with Error Prone and NullAway; format
+unit|quick|3||Java tests without servers
+contracts|quick|2|contract|contracts of stores and sites on real servers
+smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
+launcher|quick|1||the launcher, and verify itself
+servers|full|12|servers|Java tests on real servers
+install|full|3||first start of a clean copy; installing packages
+users|full|2||secrets; what other users can reach of a lab
+drills|full|11||sample drills at full length, tour, exam, practice
+dashboards|full|1|drills|every panel on the metrics of the sample drills
+commands|full|3||commands on a lab that changes
+recovery|full|6||kill -9 at every step, signals, two runs at once
+cluster|cluster|30|cluster|tests on a K3s cluster
+installations|cluster|20|installation|recoveries and runbooks on both kinds of K3s setup
+lab-k3s|cluster|3||a lab with one K3s server
+catalog|full|30||every shipped drill once, with shortened times'
+
+# stage_field NAME minutes|text: prints that column of the stage.
+stage_field() {
+    echo "$stage_table" | awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "minutes" ? $3 : $5 }'
+}
+
+# stages_of RUN...: prints the names of the stages of these runs, in their order.
+stages_of() {
+    echo "$stage_table" | awk -F '|' -v runs=" $* " 'index(runs, " " $2 " ") { printf "%s ", $1 }'
+}
+
+# stage_tags: prints each tag that a stage runs, on a line of its own.
+stage_tags() { echo "$stage_table" | awk -F '|' '$4 { print $4 }'; }
+
+# minutes_of NAME...: prints how many minutes these stages take together.
+minutes_of() {
+    echo "$stage_table" | awk -F '|' -v names=" $* " 'index(names, " " $1 " ") { sum += $3 } END { print sum + 0 }'
+}
+
+# among WORD LIST: exit 0 if the list, whose words are separated by spaces, has the word.
+among() {
+    case " $2 " in *" $1 "*) return 0 ;; *) return 1 ;; esac
+}
+
+print_stages() {
+    echo "$stage_table" | awk -F '|' -v runs=" $* " 'index(runs, " " $2 " ") { printf "  %-13s %2d min  %s\n", $1, $3, $5 }'
+}
+
+print_help() {
+    cat <<END
+usage: ./verify [--full | STAGE...] [--no-cluster] [--install | --no-install]
+
+  --full        Run all stages.
+  STAGE...      Run these stages. Builds first if a source is newer.
+  --no-cluster  Leave out what needs a K3s cluster. Otherwise, a missing
+                cluster is a failure.
+  --install     Install missing packages without asking.
+  --no-install  Never install packages.
+
+./verify runs these stages (minutes on two cores):
+$(print_stages quick)
+
+./verify --full adds:
+$(print_stages full cluster)
+
+MUSTER_TEST_KUBECONFIG, MUSTER_TEST_CONTEXT, MUSTER_TEST_SSH_CONFIG and
+MUSTER_TEST_NODE name a cluster of three servers that the tests may break.
+
+Exit codes: 0 all passed, 1 a test failed or was skipped, 3 could not start,
+64 usage.
+END
+}
+
+refuse_usage() {
+    printf 'verify: %s\n        next: ./verify --help\n' "$1" >&2
+    exit 64
+}
+
+# select_stages WORD...: sets stages, installing and with_cluster from the command line, or exits.
+select_stages() {
+    installing=ask with_cluster=yes full=no named=''
+    all_stages=$(stages_of quick full cluster)
+    for word; do
+        case $word in
+            --install) installing=yes ;;
+            --no-install) installing=no ;;
+            --full) full=yes ;;
+            --no-cluster) with_cluster=no ;;
+            -h | --help) print_help && exit 0 ;;
+            *)
+                case $word in '' | *[!a-z0-9-]*) false ;; *) among "$word" "$all_stages" ;; esac ||
+                    refuse_usage "no stage or option \"$(printf %s "$word" | tr -d '[:cntrl:]')\""
+                named="$named $word"
+                ;;
+        esac
+    done
+    [ "$full" = no ] || [ -z "$named" ] || refuse_usage "--full runs all stages; give either --full or names"
+    [ "$full" = no ] || named=$all_stages
+    [ -n "$named" ] || named=$(stages_of quick)
+    [ "$named" = ' lint' ] || build_is_current || named="build $named"
+    if among dashboards "$named" && ! metrics_are_current; then named="drills $named"; fi
+    stages='' left_out=''
+    for word in $all_stages; do
+        if among "$word" "$named" && { [ "$with_cluster" = yes ] || ! among "$word" "$(stages_of cluster)"; }; then
+            stages="$stages $word"
+        else
+            left_out="$left_out $word"
+        fi
+    done
+    case $stages in '' | ' build') among build "$*" || refuse_usage "--no-cluster leaves none of these stages" ;; esac
+}
+
+# print_left_out: says how much this run has left to the full one.
+print_left_out() {
+    [ -n "$left_out" ] || return 0
+    # shellcheck disable=SC2086 # the names are to be split
+    set -- $left_out
+    echo "left to ./verify --full: $# stages of about $(minutes_of "$@") min, with $(unrun_classes) Java test classes:$left_out" | fold -s -w 80
+}
