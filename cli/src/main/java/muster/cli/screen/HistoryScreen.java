@@ -3,6 +3,7 @@ package muster.cli.screen;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.check.Quantities;
 import muster.study.history.BudgetReport;
 import muster.study.history.DrillHistory;
 import muster.study.history.Indicator;
@@ -40,11 +41,12 @@ public final class HistoryScreen {
         for (String site : sites) {
             screen.append(style.strong(site)).append('\n');
             TextTable table = new TextTable(false, true, false, true, true, false)
-                    .row("drill", "runs", "newest", "outage", "lost", "trend");
+                    .row("drill", "runs", "newest", "outage", "missing", "trend");
             history.drills().stream().filter(drill -> drill.site().equals(site)).forEach(drill -> row(table, drill));
             table.lines().forEach(line -> screen.append(line).append('\n'));
             screen.append('\n');
         }
+        history.drills().forEach(drill -> notes(screen, drill, sites.size() > 1));
         history.drills()
                 .forEach(drill ->
                         drill.regressions().forEach(trend -> paragraph(screen, "  worse", regression(drill, trend))));
@@ -82,12 +84,44 @@ public final class HistoryScreen {
                 Integer.toString(drill.runs().size()),
                 newest.verdict(),
                 value(newest, Indicator.WRITE_OUTAGE),
-                value(newest, Indicator.LOST_WRITES),
+                missing(newest),
                 trend(drill));
     }
 
     private static String value(PastRun run, Indicator indicator) {
         return run.measurement(indicator).map(Measurement::brief).orElse("?");
+    }
+
+    /** Returns the acknowledged writes that the store does not have: the lost and the discarded ones. */
+    private static String missing(PastRun run) {
+        return run.measurement(Indicator.LOST_WRITES)
+                .map(lost -> Quantities.grouped(lost.least() + discarded(run)))
+                .orElse("?");
+    }
+
+    private static long discarded(PastRun run) {
+        return run.measurement(Indicator.DIVERGED_WRITES)
+                .map(Measurement::least)
+                .orElse(0L);
+    }
+
+    /** Adds what a row of the table has no room for. */
+    private static void notes(StringBuilder screen, DrillHistory drill, boolean withSite) {
+        String name = withSite ? "%s on %s".formatted(drill.drill(), drill.site()) : drill.drill();
+        long discarded = discarded(drill.newest());
+        if (discarded > 0) {
+            paragraph(
+                    screen,
+                    "  discarded",
+                    "%s: %s existed only on the losing server; the run salvaged them to a file."
+                            .formatted(name, Quantities.count(discarded, "acknowledged write")));
+        }
+        drill.newest()
+                .measurement(Indicator.WRITE_OUTAGE)
+                .map(Measurement::figure)
+                .filter(outage -> !outage.decided())
+                .ifPresent(outage -> paragraph(
+                        screen, "  undecided", "%s: outage %s; %s.".formatted(name, outage.bounds(), outage.reason())));
     }
 
     /** Returns a text of at most 15 characters. */

@@ -84,7 +84,7 @@ final class DecisionRecord {
     private static List<String> consequences(Findings findings, RunbookFacts runbookFacts) {
         List<String> lines = new ArrayList<>();
         WriteCounts writeCounts = findings.writeCounts();
-        if (writeCounts.readBack() && writeCounts.lost() == 0 && writeCounts.found() > 0) {
+        if (writeCounts.readBack() && writeCounts.lost() + writeCounts.diverged() == 0 && writeCounts.found() > 0) {
             lines.add("Good, because each of %s was in the store after recovery."
                     .formatted(Quantities.count(writeCounts.found(), "acknowledged write")));
         }
@@ -94,6 +94,10 @@ final class DecisionRecord {
                             writeCounts.lost() == 1
                                     ? "1 acknowledged write was"
                                     : Quantities.grouped(writeCounts.lost()) + " acknowledged writes were"));
+        }
+        if (writeCounts.diverged() > 0) {
+            lines.add("Bad, because the store discarded %s with the data of the losing server."
+                    .formatted(Quantities.count(writeCounts.diverged(), "acknowledged write")));
         }
         lines.add("Bad, because clients must tolerate this write outage: %s.".formatted(runbookFacts.gap("writes")));
         if (writeCounts.unknown() > 0) {

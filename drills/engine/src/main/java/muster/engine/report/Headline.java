@@ -52,7 +52,7 @@ final class Headline {
                 .filter(judged -> judged.check().equals("linearizable")
                         && judged.verdict().equals("broken"))
                 .findFirst();
-        String cost = cost(evidence, outage, outage.gap().get());
+        String cost = cost(evidence, verdicts, outage, outage.gap().get());
         if (inconsistent.isPresent()) {
             return "%s The history is not linearizable. %s; %s."
                     .formatted(inconsistent.get().why(), cost, survival(evidence, verdicts, accounting));
@@ -63,9 +63,17 @@ final class Headline {
         return "%s; %s.".formatted(cost, survival(evidence, verdicts, accounting));
     }
 
-    private static String cost(Evidence evidence, Outage outage, Gap gap) {
+    private static String cost(Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, Gap gap) {
+        Optional<String> doubt = RunFigures.outageDoubt(verdicts);
+        if (doubt.isPresent() && !gap.open() && IncompleteRun.why(evidence).isEmpty()) {
+            Figure paused = Figure.between(Figure.Unit.NANOSECONDS, gap.leastNanos(), gap.mostNanos());
+            return "Writes paused for " + paused.undecided(doubt.get()).text();
+        }
         if (!outage.noticeable()) {
-            return "Writes continued (longest pause %s)".formatted(Quantities.length(gap.mostNanos()));
+            return (gap.mostNanos() > outage.jitter().toNanos()
+                            ? "Writes paused for at most %s"
+                            : "Writes continued (longest pause %s)")
+                    .formatted(Quantities.length(gap.mostNanos()));
         }
         if (gap.open()) {
             return "Writes stopped at %s and had not returned %s later, when the load ended"

@@ -2,6 +2,7 @@ package muster.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import muster.engine.history.Evidence;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
@@ -9,7 +10,7 @@ import muster.engine.json.StoredNames;
 
 /**
  * Determines each member's role over time. A period starts when its first status sample was requested, and ends where the next one starts.
- * Changes between two samples are unknown.
+ * Changes between two samples are unknown, with one exception: a role ends when its member dies, however late the next sample is.
  */
 final class MemberLanes {
 
@@ -20,13 +21,15 @@ final class MemberLanes {
                 .map(Member::name)
                 .map(member -> new Findings.Lane(
                         member,
-                        stretches(evidence.statusSamples().stream()
-                                .filter(sample -> sample.member().equals(member))
-                                .toList())))
+                        stretches(
+                                evidence,
+                                evidence.statusSamples().stream()
+                                        .filter(sample -> sample.member().equals(member))
+                                        .toList())))
                 .toList();
     }
 
-    private static List<Findings.RolePeriod> stretches(List<StatusSample> samples) {
+    private static List<Findings.RolePeriod> stretches(Evidence evidence, List<StatusSample> samples) {
         List<Findings.RolePeriod> stretches = new ArrayList<>();
         int first = 0;
         for (int i = 1; i <= samples.size(); i++) {
@@ -34,13 +37,35 @@ final class MemberLanes {
             if (i < samples.size() && same(begin, samples.get(i))) {
                 continue;
             }
+            long from = stretches.isEmpty()
+                    ? begin.askedNanos()
+                    : stretches.getLast().toNanos();
             long to = i < samples.size()
-                    ? samples.get(i).askedNanos()
+                    ? end(evidence, samples.get(i - 1), samples.get(i))
                     : samples.get(i - 1).answeredNanos();
-            stretches.add(new Findings.RolePeriod(begin.askedNanos(), to, state(begin), term(begin)));
+            stretches.add(new Findings.RolePeriod(from, Math.max(from, to), state(begin), term(begin)));
             first = i;
         }
         return stretches;
+    }
+
+    /** Returns the end of a period, between its last sample and the first one of the next period. */
+    private static long end(Evidence evidence, StatusSample last, StatusSample next) {
+        if (last.state() == null || next.state() != null) {
+            return next.askedNanos();
+        }
+        long gone = evidence.faults().stream()
+                .filter(fault -> fault.member().equals(last.member()))
+                .flatMap(fault -> Stream.ofNullable(fault.injected()))
+                .filter(injected ->
+                        injected.toNanos() >= last.askedNanos() && injected.fromNanos() <= next.askedNanos())
+                .mapToLong(injected -> Math.clamp(last.answeredNanos(), injected.fromNanos(), injected.toNanos()))
+                .min()
+                .orElse(
+                        next.response() instanceof StatusSample.ConnectionRefused
+                                ? last.answeredNanos()
+                                : Long.MAX_VALUE);
+        return Math.min(gone, next.askedNanos());
     }
 
     private static boolean same(StatusSample one, StatusSample other) {

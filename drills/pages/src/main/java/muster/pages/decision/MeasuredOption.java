@@ -13,6 +13,7 @@ import muster.engine.history.RunFacts;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.RunFigures;
 
 /**
  * One option of a decision, as one run measured it.
@@ -57,13 +58,13 @@ record MeasuredOption(DecisionOption option, String run, List<OptionFigure> figu
     /** Returns the figures of the run, or of its promotion under the option's setting; empty if there was none. */
     private static Optional<List<OptionFigure>> figures(DecisionOption option, Findings findings) {
         if (option.synchronousCommit().isEmpty()) {
-            return Optional.of(OptionFigure.of(findings));
+            return Optional.of(OptionFigure.of(new RunFigures(findings)));
         }
         Pattern setting = Pattern.compile("synchronous_commit is %s\\b".formatted(option.synchronousCommit()));
         return findings.rounds().stream()
                 .filter(round -> setting.matcher(round.settings()).find())
                 .findFirst()
-                .map(OptionFigure::of);
+                .map(round -> OptionFigure.of(new RunFigures(findings), round));
     }
 
     /** Returns a figure; empty if the run did not measure it. */

@@ -2,18 +2,19 @@ package muster.pages.decision;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import muster.engine.check.Quantities;
+import muster.engine.report.Figure;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.WriteCounts;
+import muster.engine.report.RunFigures;
 
 /**
- * What an option costs, as one run measured it. A larger value is worse. The true value lies between the two bounds.
+ * What an option costs, as one run measured it. A larger value is worse.
  *
  * @param kind what was measured
- * @param least the lower bound, in nanoseconds or as a number of writes
- * @param most the upper bound in the same unit
+ * @param figure the value with its verdict
  */
-record OptionFigure(Kind kind, long least, long most) {
+record OptionFigure(Kind kind, Figure figure) {
 
     /** The figures that decisions are based on, the most important first. */
     enum Kind {
@@ -41,43 +42,32 @@ record OptionFigure(Kind kind, long least, long most) {
     }
 
     /** Returns the figures of a whole run. Those that it did not measure are missing. */
-    static List<OptionFigure> of(Findings findings) {
-        List<OptionFigure> figures = new ArrayList<>();
-        WriteCounts writeCounts = findings.writeCounts();
-        if (writeCounts.readBack()) {
-            figures.add(exactly(Kind.MISSING_WRITES, writeCounts.lost() + writeCounts.diverged()));
-        }
-        findings.gaps().stream()
-                .filter(gap -> gap.of().equals("all") && gap.kind().equals("writes") && gap.undecided() == null)
-                .findFirst()
-                .ifPresent(gap -> figures.add(
-                        new OptionFigure(Kind.WRITE_OUTAGE, Math.max(0, gap.leastNanos()), gap.mostNanos())));
-        findings.traffic().stream()
-                .filter(calls -> List.of("write", "insert", "transfer").contains(calls.kind()))
-                .findFirst()
-                .ifPresent(calls -> figures.add(exactly(Kind.WRITE_LATENCY, calls.medianNanos())));
-        return figures;
+    static List<OptionFigure> of(RunFigures run) {
+        return of(run.missingWrites(), run.writeOutage(), run.writeLatency());
     }
 
     /** Returns the figures of one of several promotions in a run. Its outage counts from the order to promote. */
-    static List<OptionFigure> of(Findings.Round round) {
+    static List<OptionFigure> of(RunFigures run, Findings.Round round) {
+        return of(run.missingWrites(round), run.afterPromotion(round), run.writeLatency(round));
+    }
+
+    private static List<OptionFigure> of(Optional<Figure> missing, Optional<Figure> outage, Optional<Figure> latency) {
         List<OptionFigure> figures = new ArrayList<>();
-        figures.add(exactly(Kind.MISSING_WRITES, round.missing()));
-        if (round.afterOrderNanos() >= 0) {
-            figures.add(exactly(Kind.WRITE_OUTAGE, round.afterOrderNanos()));
-        }
-        if (round.medianNanos() >= 0) {
-            figures.add(exactly(Kind.WRITE_LATENCY, round.medianNanos()));
-        }
+        missing.ifPresent(figure -> figures.add(new OptionFigure(Kind.MISSING_WRITES, figure)));
+        outage.ifPresent(figure -> figures.add(new OptionFigure(Kind.WRITE_OUTAGE, figure)));
+        latency.ifPresent(figure -> figures.add(new OptionFigure(Kind.WRITE_LATENCY, figure)));
         return figures;
     }
 
-    private static OptionFigure exactly(Kind kind, long value) {
-        return new OptionFigure(kind, value, value);
+    long least() {
+        return figure.least();
     }
 
-    /** Returns a text such as {@code 1.05 s ± 0.005 s} or {@code 12}. */
+    long most() {
+        return figure.upper();
+    }
+
     String text() {
-        return least == most ? kind.text(least) : Quantities.between(least, most);
+        return figure.text();
     }
 }

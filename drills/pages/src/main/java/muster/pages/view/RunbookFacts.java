@@ -9,11 +9,12 @@ import muster.engine.drill.Observation;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence.FaultRecord;
 import muster.engine.history.Terminology;
+import muster.engine.report.Figure;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.Gap;
 import muster.engine.report.Findings.LongestCall;
 import muster.engine.report.Findings.WriteCounts;
 import muster.engine.report.Report;
+import muster.engine.report.RunFigures;
 
 /**
  * The facts from a run for on-call engineers: how long the outage lasts, what clients experience, and what recovers the cluster. All
@@ -46,16 +47,28 @@ public final class RunbookFacts {
                                 Quantities.grouped(findings.writeCounts().unknown())),
                         new Fact("Acknowledged writes lost", lost()),
                         new Fact("Predicted", findings.prediction().predicted()),
-                        new Fact("Result", findings.prediction().fits()))
+                        new Fact("Result", result()))
                 .toList();
+    }
+
+    private String result() {
+        return new RunFigures(findings)
+                        .writeOutage()
+                        .filter(outage -> !outage.decided())
+                        .isPresent()
+                ? "undecided"
+                : findings.prediction().fits();
     }
 
     /** Returns the longest time without an acknowledgement for reads or writes, with its uncertainty. */
     public String gap(String kind) {
-        return findings.gaps().stream()
-                .filter(gap -> gap.of().equals("all") && gap.kind().equals(kind))
-                .findFirst()
-                .map(RunbookFacts::describe)
+        RunFigures figures = new RunFigures(findings);
+        return (kind.equals("writes") ? figures.writeOutage() : figures.readOutage())
+                .map(Figure::text)
+                .or(() -> findings.gaps().stream()
+                        .filter(gap -> gap.of().equals("all") && gap.kind().equals(kind))
+                        .findFirst()
+                        .map(gap -> "undecided: " + gap.undecided()))
                 .orElse("not measured");
     }
 
@@ -185,11 +198,5 @@ public final class RunbookFacts {
                         Quantities.length(
                                 Objects.requireNonNull(fault.recovered()).fromNanos() - findings.zeroNanos()),
                         fault.recoveryVerified() ? "verified as recovered" : "NOT verified as recovered");
-    }
-
-    private static String describe(Gap gap) {
-        return gap.undecided() != null
-                ? "undecided: " + gap.undecided()
-                : Quantities.between(gap.leastNanos(), gap.mostNanos());
     }
 }

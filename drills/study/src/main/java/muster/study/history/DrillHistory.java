@@ -80,6 +80,7 @@ public record DrillHistory(String drill, String title, String site, List<PastRun
                         indicator,
                         compared.stream()
                                 .flatMap(run -> run.measurement(indicator).stream())
+                                .filter(measurement -> measurement.figure().decided())
                                 .toList()))
                 .toList();
     }

@@ -82,7 +82,12 @@ record DrillSection(
     }
 
     static Entry value(PastRun run, Indicator indicator) {
-        return Entry.styled(run.measurement(indicator).map(Measurement::text).orElse("not measured"), "value");
+        return run.measurement(indicator)
+                .map(Measurement::figure)
+                .map(figure -> figure.decided()
+                        ? Entry.styled(figure.text(), "value")
+                        : Entry.styled(figure.bounds(), "value").withNote("undecided: " + figure.reason()))
+                .orElseGet(() -> Entry.styled("not measured", "value"));
     }
 
     private static String text(DrillHistory drill) {
@@ -115,7 +120,11 @@ record DrillSection(
                 .orElse("");
         boolean regressed = drill.regressions().stream().anyMatch(trend -> trend.indicator() == indicator);
         List<Point> points = points(indicator, drill);
-        String newest = value(drill.newest(), indicator).text();
+        String newest = drill.newest()
+                .measurement(indicator)
+                .map(Measurement::figure)
+                .map(one -> one.decided() ? one.text() : one.brief())
+                .orElse("not measured");
         boolean drawn = points.size() > 1 && points.stream().anyMatch(point -> point.most() > 0);
         return new Figure(
                 indicator.title(),
@@ -138,7 +147,9 @@ record DrillSection(
         List<PastRun> compared = drill.observed()
                 ? List.of()
                 : DrillHistory.comparable(drill.runs()).stream()
-                        .filter(run -> run.measurement(indicator).isPresent())
+                        .filter(run -> run.measurement(indicator)
+                                .filter(one -> one.figure().decided())
+                                .isPresent())
                         .toList();
         List<PastRun> newest = compared.size() < Trend.NEEDED ? List.of() : compared.subList(0, Trend.NEWEST);
         List<Point> points = new ArrayList<>();

@@ -41,6 +41,8 @@ record HistoryView(
     private static final List<String> NOTES = List.of(
             "All times are UTC. Each figure comes from the run's report.json; no run was evaluated again.",
             "A figure is an interval: the true value lies within it. A bar without an upper end was ongoing when the run ended.",
+            "An undecided figure is only a bound, and no trend uses it.",
+            "Discarded, or diverged, writes were acknowledged by a server that then lost a failover or a split brain. The store does not have them; the run salvaged them to a file.",
             "The %d newest runs are compared with all earlier ones by a one-sided, exact Mann-Whitney U test. Runs whose intervals overlap count as equal."
                     .formatted(Trend.NEWEST),
             "Only complete runs are compared, and only under the conditions of the newest one: the same number of members and the same timers. The servers' version may differ, because an upgrade is a common cause of a regression.",
@@ -51,7 +53,15 @@ record HistoryView(
     static HistoryView of(RunHistory history) {
         List<DrillSection> sections = new ArrayList<>();
         LinkedTable.Builder latest = new LinkedTable.Builder(
-                "Newest verdicts", "Drill", "Site", "Verdict", "Newest run", "Write outage", "Lost writes", "Trend");
+                "Newest verdicts",
+                "Drill",
+                "Site",
+                "Verdict",
+                "Newest run",
+                "Write outage",
+                "Lost writes",
+                "Discarded",
+                "Trend");
         for (DrillHistory drill : history.drills()) {
             String id = "drill-%d".formatted(sections.size() + 1);
             sections.add(DrillSection.of(id, drill, history.budget()));
@@ -79,6 +89,7 @@ record HistoryView(
                 Entry.styled(time(newest.started()), "value"),
                 DrillSection.value(newest, Indicator.WRITE_OUTAGE),
                 DrillSection.value(newest, Indicator.LOST_WRITES),
+                DrillSection.value(newest, Indicator.DIVERGED_WRITES),
                 trend(drill));
     }
 

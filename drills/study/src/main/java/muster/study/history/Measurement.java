@@ -1,30 +1,42 @@
 package muster.study.history;
 
+import muster.engine.report.Figure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one measurement. The true value lies between {@code least} and {@code most}.
+ * One {@link Figure} of one run, as the history prints it in JSON. The true value lies between {@code least} and {@code most}.
  *
  * @param indicator the measured figure
  * @param least the lower bound, in nanoseconds or as a number of writes
  * @param most the upper bound in the same unit; null if the outage had not ended when the run did
+ * @param undecided why the figure is only a bound; null if it is decided
  */
 public record Measurement(
-        Indicator indicator, long least, @Nullable Long most) {
+        Indicator indicator,
+        long least,
+        @Nullable Long most,
+        @Nullable String undecided) {
 
-    /** Returns a text such as {@code 1.12 s ± 0.005 s} or {@code more than 30.0 s}. */
-    public String text() {
-        return most == null ? "more than " + indicator.text(least) : indicator.text(least, most);
+    /** Creates a decided measurement. */
+    public Measurement(Indicator indicator, long least, @Nullable Long most) {
+        this(indicator, least, most, null);
     }
 
-    /** Returns a shorter text without the uncertainty, such as {@code 1.12 s} or {@code >30.0 s}. */
+    static Measurement of(Indicator indicator, Figure figure) {
+        return new Measurement(indicator, figure.least(), figure.most(), figure.reason());
+    }
+
+    /** Returns the figure, which formats itself. */
+    public Figure figure() {
+        Figure figure = Figure.between(indicator.unit(), least, most);
+        return undecided == null ? figure : figure.undecided(undecided);
+    }
+
+    /** Returns a text for a column of seven characters: {@code 1.12 s}, or a bound such as {@code <4.60 s} and {@code >30.0 s}. */
     public String brief() {
-        return most == null ? ">" + indicator.text(least) : indicator.text(middle());
-    }
-
-    /** Returns the middle of the interval, or the lower bound if there is no upper one. */
-    public long middle() {
-        return most == null ? least : least + (most - least) / 2;
+        return figure().value()
+                .map(indicator::text)
+                .orElseGet(() -> most == null ? ">" + indicator.text(least) : "<" + indicator.text(most));
     }
 
     /** Returns 1 if this value is certainly larger, -1 if the other one is certainly larger, and 0 if the intervals overlap. */

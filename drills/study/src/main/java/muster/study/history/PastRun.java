@@ -8,6 +8,7 @@ import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
+import muster.engine.report.RunFigures;
 import muster.pages.view.RunOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public record PastRun(
                 findings.exit(),
                 runOutcome.css(),
                 runOutcome.description(),
-                findings.sentence(),
+                new RunFigures(findings).sentence(),
                 List.of(Indicator.values()).stream()
                         .flatMap(indicator -> indicator.measure(findings).stream())
                         .toList(),

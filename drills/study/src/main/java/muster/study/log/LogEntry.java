@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import muster.engine.report.Figure;
 import muster.pages.markup.PageFile;
 import muster.study.history.Indicator;
 import muster.study.history.Measurement;
@@ -66,7 +68,17 @@ record LogEntry(String week, LocalDate monday, LocalDate sunday, List<Row> runs,
         }
 
         long value(PastRun run) {
-            return run.measurement(indicator).map(Measurement::middle).orElse(0L);
+            return figure(run).map(Figure::least).orElse(0L);
+        }
+
+        /** True if the interval of the run's figure leaves open whether the property was given up. */
+        boolean openIn(PastRun run) {
+            return !givenUpIn(run)
+                    && figure(run).filter(figure -> figure.upper() >= threshold).isPresent();
+        }
+
+        Optional<Figure> figure(PastRun run) {
+            return run.measurement(indicator).map(Measurement::figure);
         }
     }
 
@@ -108,6 +120,8 @@ record LogEntry(String week, LocalDate monday, LocalDate sunday, List<Row> runs,
         for (Property property : Property.values()) {
             if (property.givenUpIn(run)) {
                 given.add(property.title);
+            } else if (property.openIn(run)) {
+                given.add(property.title + " undecided");
             }
         }
         return given.isEmpty() ? "nothing" : String.join(", ", given);
@@ -125,8 +139,12 @@ record LogEntry(String week, LocalDate monday, LocalDate sunday, List<Row> runs,
                                     given.size(),
                                     runs.size(),
                                     property.meaning,
-                                    property.indicator.text(property.value(worst)),
+                                    property.figure(worst).orElseThrow().brief(),
                                     worst.drill())));
+            long open = runs.stream().filter(property::openIn).count();
+            if (open > 0) {
+                costs.add("%s is undecided in %d of %d runs".formatted(property.title, open, runs.size()));
+            }
         }
         return costs;
     }

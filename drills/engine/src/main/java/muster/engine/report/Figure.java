@@ -1,0 +1,157 @@
+package muster.engine.report;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import muster.engine.check.Quantities;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A measured value with its interval, its count and its verdict. Every page that quotes a report does so through this type, and no method
+ * turns an undecided figure or a wide interval into one number. {@link RunFigures} reads figures from a report.
+ *
+ * @param unit the unit of all bounds
+ * @param least the lower bound of the value, or of the median of several runs
+ * @param most the upper bound; null if there is none, such as for an outage that had not ended when the run did
+ * @param count the number of runs
+ * @param lowest the lower bound of the smallest value of all runs
+ * @param highest the upper bound of the largest value; null if there is none
+ * @param verdict the verdict of the check that judged it; {@code measured} if none did
+ * @param reason why it is undecided, as a phrase; null if it is not
+ */
+public record Figure(
+        Unit unit,
+        long least,
+        @Nullable Long most,
+        int count,
+        long lowest,
+        @Nullable Long highest,
+        String verdict,
+        @Nullable String reason) {
+
+    /** The verdict of a figure that no check judged. */
+    public static final String MEASURED = "measured";
+
+    /** The verdict of a figure that is only a bound. */
+    public static final String UNDECIDED = "undecided";
+
+    /** An interval may stand as one number if it is no wider than this part of its upper bound. */
+    private static final int SHARP_PARTS = 10;
+
+    /** What a figure counts. */
+    public enum Unit {
+        NANOSECONDS,
+        WRITES;
+
+        /** Formats a value, such as {@code 1.12 s} or {@code 1 204}. */
+        public String text(long value) {
+            return this == NANOSECONDS ? Quantities.length(value) : Quantities.grouped(value);
+        }
+    }
+
+    /** Returns the figure of one run that lies between two bounds; {@code most} is null if there is no upper one. */
+    public static Figure between(Unit unit, long least, @Nullable Long most) {
+        long from = Math.max(0, least);
+        Long to = most == null ? null : (Long) Math.max(from, most);
+        return new Figure(unit, from, to, 1, from, to, MEASURED, null);
+    }
+
+    /** Returns the figure of one run without an uncertainty of its own, such as a count. */
+    public static Figure exactly(Unit unit, long value) {
+        return between(unit, value, value);
+    }
+
+    /**
+     * Returns the median of the decided figures, with their range. If none is decided, returns the first one, which stays undecided.
+     *
+     * @param figures figures of single runs, in one unit
+     */
+    public static Optional<Figure> median(List<Figure> figures) {
+        List<Figure> decided = figures.stream().filter(Figure::decided).toList();
+        if (decided.size() < 2) {
+            return (decided.isEmpty() ? figures : decided).stream().findFirst();
+        }
+        long[] leasts = decided.stream().mapToLong(Figure::least).sorted().toArray();
+        long[] mosts = decided.stream().mapToLong(Figure::upper).sorted().toArray();
+        List<String> verdicts = decided.stream().map(Figure::verdict).distinct().toList();
+        return Optional.of(new Figure(
+                decided.getFirst().unit,
+                median(leasts),
+                mosts[mosts.length / 2] == Long.MAX_VALUE ? null : (Long) median(mosts),
+                decided.size(),
+                leasts[0],
+                LongStream.of(mosts).anyMatch(most -> most == Long.MAX_VALUE) ? null : (Long) mosts[mosts.length - 1],
+                verdicts.contains("broken") ? "broken" : verdicts.getFirst(),
+                null));
+    }
+
+    private static long median(long[] sorted) {
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    /** Returns a copy with the verdict {@code holds} or {@code broken}. */
+    public Figure judged(String by) {
+        return new Figure(unit, least, most, count, lowest, highest, by, null);
+    }
+
+    /** Returns an undecided copy. It keeps one bound: the upper one if there is one, because something else may have caused the rest. */
+    public Figure undecided(String why) {
+        long from = most == null ? least : 0;
+        return new Figure(unit, from, most, count, from, highest, UNDECIDED, why);
+    }
+
+    /** True unless the verdict is undecided. Only decided figures may be compared. */
+    public boolean decided() {
+        return reason == null;
+    }
+
+    /** Returns the upper bound; {@link Long#MAX_VALUE} if there is none. */
+    public long upper() {
+        return Objects.requireNonNullElse(most, Long.MAX_VALUE);
+    }
+
+    /** Returns the value as one number; empty if it is undecided or its interval is wide. */
+    public Optional<Long> value() {
+        return decided() && most != null && (most - least) * SHARP_PARTS <= most
+                ? Optional.of(least + (most - least) / 2)
+                : Optional.empty();
+    }
+
+    /**
+     * Returns all that is known: {@code 1.12 s ± 0.005 s}, {@code 1.33 s (1.02 s to 1.71 s in 3 runs)}, or
+     * {@code at most 4.60 s (undecided: not steady before the fault)}.
+     */
+    public String text() {
+        if (!decided()) {
+            return "%s (undecided: %s)".formatted(bounds(), reason);
+        }
+        if (count > 1) {
+            return lowest == Objects.requireNonNullElse(highest, -1L)
+                    ? "%s in each of %d runs".formatted(bounds(), count)
+                    : "%s (%s to %s in %d runs)"
+                            .formatted(
+                                    bounds(),
+                                    unit.text(lowest),
+                                    highest == null ? "no end" : unit.text(highest),
+                                    count);
+        }
+        return most == null || least == most || unit != Unit.NANOSECONDS ? bounds() : Quantities.between(least, most);
+    }
+
+    /** Returns a text for a sentence or a narrow cell: {@code 1.12 s}, {@code 1.02 s to 1.71 s}, {@code at most 4.60 s (undecided)}. */
+    public String brief() {
+        return decided() ? bounds() : bounds() + " (undecided)";
+    }
+
+    /** Returns the value or its bounds alone. For an undecided figure, the caller must show {@link #reason()} beside it. */
+    public String bounds() {
+        if (most == null) {
+            return "more than " + unit.text(least);
+        }
+        return value().map(unit::text)
+                .orElseGet(() -> least == 0
+                        ? "at most " + unit.text(most)
+                        : "%s to %s".formatted(unit.text(least), unit.text(most)));
+    }
+}

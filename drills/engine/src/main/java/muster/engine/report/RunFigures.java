@@ -1,0 +1,227 @@
+package muster.engine.report;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import muster.engine.check.FaultEffective;
+import muster.engine.history.Interval;
+import muster.engine.history.Prediction;
+import muster.engine.report.Figure.Unit;
+import muster.engine.report.Findings.CheckResult;
+
+/**
+ * The figures of one report, each with the verdict that the report gave it. It reads the stored reports of every version. A method returns
+ * empty if the run did not measure the figure.
+ *
+ * <p>A time is undecided if its own check is, if the cluster was not steady before the fault, if the fault was not verified, or if the run
+ * did not reach its end. A count of writes stays decided once the store was read back.
+ *
+ * @param findings the report
+ */
+public record RunFigures(Findings findings) {
+
+    /** The phase in which the promotion of a standby starts. Stored reports contain the names of phases, so these must not change. */
+    public static final String PROMOTION = "promotion ordered";
+
+    private static final String FIRST_WRITE = "first acknowledged write";
+    private static final String REDUNDANCY = "full redundancy";
+    private static final String WRITE_GAP = "write-gap";
+    private static final String REDUNDANCY_RETURNS = "redundancy-returns";
+    private static final String NOT_STEADY = "Not steady";
+    private static final int LAST_JUDGED_EXIT = 2;
+
+    /** True if the run reached its end, and each of its faults had its effect. */
+    public boolean complete() {
+        return findings.exit() <= LAST_JUDGED_EXIT && ineffective().isEmpty();
+    }
+
+    /** Returns the longest time without an acknowledged write. */
+    public Optional<Figure> writeOutage() {
+        return outage("writes", WRITE_GAP);
+    }
+
+    /** Returns the longest time without an acknowledged read, not counting reads that may be stale. */
+    public Optional<Figure> readOutage() {
+        return outage("reads", "");
+    }
+
+    /** Returns the time from the fault to the start of the promotion: the drill's own wait, in place of an operator's. */
+    public Optional<Figure> untilPromotion() {
+        return reached(PROMOTION).map(at -> timed(Figure.exactly(Unit.NANOSECONDS, at.fromNanos()), ""));
+    }
+
+    /** Returns the time from the start of the promotion to the first acknowledged write; empty if writes did not wait for it. */
+    public Optional<Figure> afterPromotion() {
+        return reached(PROMOTION)
+                .flatMap(ordered -> reached(FIRST_WRITE)
+                        .filter(written -> written.toNanos() > ordered.fromNanos())
+                        .map(written -> timed(
+                                Figure.exactly(Unit.NANOSECONDS, written.toNanos() - ordered.fromNanos()), WRITE_GAP)));
+    }
+
+    /** For a fault that stops writes until it is reverted: returns the time from the end of the recovery to the end of the outage. */
+    public Optional<Figure> afterRecovery() {
+        Interval fault = findings.fault();
+        if (fault == null || !(findings.facts().prediction() instanceof Prediction.UntilRecovery)) {
+            return Optional.empty();
+        }
+        return gap("writes")
+                .filter(gap -> gap.undecided() == null)
+                .map(Findings.Gap::window)
+                .map(window -> timed(Figure.exactly(Unit.NANOSECONDS, window.toNanos() - fault.toNanos()), WRITE_GAP));
+    }
+
+    /** Returns the time from the fault until all members answer, follow the same leader and have caught up. */
+    public Optional<Figure> redundancy() {
+        return redundancySince(findings.zeroNanos());
+    }
+
+    /** Returns the time to full redundancy without the time for which the drill kept the fault open. */
+    public Optional<Figure> redundancyAfterRecovery() {
+        return Optional.ofNullable(findings.fault()).flatMap(fault -> redundancySince(fault.toNanos()));
+    }
+
+    /** Returns the number of acknowledged writes that no longer exist anywhere. */
+    public Optional<Figure> lostWrites() {
+        return counted(findings.writeCounts().lost());
+    }
+
+    /** Returns the number of acknowledged writes that only a losing server had: the cluster discarded them, and Muster salvaged them. */
+    public Optional<Figure> divergedWrites() {
+        return counted(findings.writeCounts().diverged());
+    }
+
+    /** Returns the number of acknowledged writes that the store does not have after the recovery, whether salvaged or not. */
+    public Optional<Figure> missingWrites() {
+        return counted(findings.writeCounts().lost() + findings.writeCounts().diverged());
+    }
+
+    /** Returns the median latency of an acknowledged write. */
+    public Optional<Figure> writeLatency() {
+        return findings.traffic().stream()
+                .filter(calls -> List.of("write", "insert", "transfer").contains(calls.kind()))
+                .filter(calls -> calls.acknowledged() > 0)
+                .findFirst()
+                .map(calls -> timed(Figure.exactly(Unit.NANOSECONDS, calls.medianNanos()), "write-latency"));
+    }
+
+    /** Returns the time from the start of one of several promotions to the first acknowledged write. */
+    public Optional<Figure> afterPromotion(Findings.Round round) {
+        return time(round.afterOrderNanos()).map(figure -> timed(figure, WRITE_GAP));
+    }
+
+    /** Returns the median latency of a write before one of several promotions. */
+    public Optional<Figure> writeLatency(Findings.Round round) {
+        return time(round.medianNanos()).map(figure -> timed(figure, ""));
+    }
+
+    /** Returns the number of acknowledged writes that one of several promotions lost. */
+    public Optional<Figure> missingWrites(Findings.Round round) {
+        return counted(round.missing());
+    }
+
+    /**
+     * Returns the report's headline, for a page that quotes it without the verdicts. The headline that an earlier version stored can state an
+     * undecided outage as a fact, so such a run is described by its figures.
+     */
+    public String sentence() {
+        return writeOutage()
+                .filter(outage -> !outage.decided() && outage.most() != null && complete())
+                .filter(outage -> !findings.sentence().contains(outage.bounds()))
+                .map(outage -> "Writes paused for %s; %s."
+                        .formatted(
+                                outage.text(),
+                                missingWrites()
+                                        .map(missing -> "acknowledged writes missing: " + missing.text())
+                                        .orElse("whether every acknowledged write survived was not checked")))
+                .orElse(findings.sentence());
+    }
+
+    /** Returns why the checks leave the write outage undecided, as a phrase; empty if they do not. */
+    static Optional<String> outageDoubt(List<CheckResult> verdicts) {
+        return doubt(verdicts, WRITE_GAP);
+    }
+
+    private Optional<Figure> outage(String kind, String check) {
+        return gap(kind).filter(gap -> gap.open() || gap.undecided() == null).map(gap -> {
+            Figure figure = timed(
+                    Figure.between(Unit.NANOSECONDS, gap.leastNanos(), gap.open() ? null : gap.mostNanos()), check);
+            return gap.open() && figure.verdict().equals(Figure.MEASURED)
+                    ? figure.undecided(Findings.Gap.NOT_OVER)
+                    : figure;
+        });
+    }
+
+    private Optional<Figure> redundancySince(long nanos) {
+        long offset = findings.zeroNanos() - nanos;
+        return phase(REDUNDANCY)
+                .filter(phase -> phase.at() != null || phase.missed())
+                .map(phase -> phase.at() == null
+                        ? Figure.between(Unit.NANOSECONDS, findings.endNanos() - nanos, null)
+                        : Figure.between(
+                                Unit.NANOSECONDS,
+                                phase.at().fromNanos() + offset,
+                                phase.at().toNanos() + offset))
+                .map(figure -> timed(figure, REDUNDANCY_RETURNS));
+    }
+
+    /** @param check the check that judges this figure; empty if there is none */
+    private Figure timed(Figure figure, String check) {
+        Optional<String> doubt = findings.exit() > LAST_JUDGED_EXIT
+                ? Optional.of("the run did not end in order")
+                : ineffective().map(RunFigures::phrase).or(() -> doubt(findings.verdicts(), check));
+        return doubt.map(figure::undecided)
+                .orElseGet(() -> findings.verdicts().stream()
+                        .filter(result -> result.check().equals(check))
+                        .findFirst()
+                        .map(result -> figure.judged(result.verdict()))
+                        .orElse(figure));
+    }
+
+    private static Optional<String> doubt(List<CheckResult> verdicts, String check) {
+        return Stream.concat(
+                        verdicts.stream().filter(result -> result.check().equals(check)),
+                        verdicts.stream().filter(result -> result.why().startsWith(NOT_STEADY)))
+                .filter(result -> result.verdict().equals(Figure.UNDECIDED))
+                .findFirst()
+                .map(RunFigures::phrase);
+    }
+
+    private Optional<CheckResult> ineffective() {
+        return findings.verdicts().stream()
+                .filter(result -> FaultEffective.isNamed(result.check())
+                        && !result.verdict().equals("holds"))
+                .findFirst();
+    }
+
+    private static String phrase(CheckResult result) {
+        String why = result.why().replaceFirst("\\.$", "");
+        return why.isEmpty() || why.startsWith("Muster")
+                ? why
+                : Character.toLowerCase(why.charAt(0)) + why.substring(1);
+    }
+
+    private Optional<Figure> counted(long writes) {
+        return findings.writeCounts().readBack() ? Optional.of(Figure.exactly(Unit.WRITES, writes)) : Optional.empty();
+    }
+
+    private static Optional<Figure> time(long nanos) {
+        return nanos < 0 ? Optional.empty() : Optional.of(Figure.exactly(Unit.NANOSECONDS, nanos));
+    }
+
+    private Optional<Findings.Gap> gap(String kind) {
+        return findings.gaps().stream()
+                .filter(gap -> gap.of().equals("all") && gap.kind().equals(kind))
+                .findFirst();
+    }
+
+    private Optional<Findings.Phase> phase(String name) {
+        return findings.phases().stream()
+                .filter(phase -> phase.name().equals(name))
+                .findFirst();
+    }
+
+    private Optional<Interval> reached(String name) {
+        return phase(name).map(Findings.Phase::at);
+    }
+}
