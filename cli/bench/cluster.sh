@@ -11,6 +11,7 @@
 #
 # Checks the nodes by SSH and systemd, without Muster. Exits with 1 if a fault was left.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 . "$here/proof/site.sh"
 cuts=22 first=1 only='' results=/dev/null

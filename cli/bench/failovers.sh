@@ -14,6 +14,7 @@
 # Exits with 1 if a drill ended without a verdict, a write is unaccounted for, or a write was lost at a level that waits for the
 # standby.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 muster=$here/../../muster
 cuts=20 labs=1 level=async results=''

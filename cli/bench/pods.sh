@@ -11,6 +11,7 @@
 # Checks the pods and nodes with the servers' own script and systemd, without Muster. Exits with 1 if a fault was left, or if an acknowledged write
 # is neither on the primary nor in a copy that was kept.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 . "$here/proof/site.sh"
 cuts=13 first=1 lock=/dev/null results=/dev/null

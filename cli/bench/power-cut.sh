@@ -8,6 +8,7 @@
 #
 # Exits with 1 unless the drill passed, the node rebooted, and nothing was left on it.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 . "$here/proof/site.sh"
 off='' on=''

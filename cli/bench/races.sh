@@ -6,6 +6,7 @@
 # nodes can prevent an overlap. The check uses both journals, and polls which recoveries are armed on the nodes.
 # Exits with 1 if two faults overlapped, something was left, or a drill ended with an unexpected result.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 muster=$here/../../muster
 cuts=20 labs=2 results=''

@@ -14,6 +14,7 @@
 #
 # Checks for ConfigMaps that were written before, and asks the servers themselves. Exits with 1 if a check fails.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 . "$here/proof/site.sh"
 only=''

@@ -6,6 +6,7 @@
 # of the drills the lab already runs; in the others the drill starts it and must take it down. Exits with 1 if a fault was left or
 # an exit code was wrong.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 muster=$here/../../muster
 cuts=20 labs=2 results=''

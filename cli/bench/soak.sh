@@ -15,6 +15,7 @@
 #
 # Exits with 1 if a fault was left or not reported, or if most drills ended before Muster could be killed.
 set -u
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 muster=$here/../../muster
 . "$here/proof/node.sh"

@@ -3,6 +3,7 @@
 # its own labs and takes them down. Prints medians with counts. Takes about three minutes.
 # Arguments: number of labs (default 5), runs of each warm command (default 15), number of drills (default 3).
 set -eu
+export MUSTER_ALLOW_UNSTEADY=1 # the fault must come on a busy machine too
 
 PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 home=$(cd -P -- "$(dirname -- "$0")/../.." && pwd -P)

@@ -16,6 +16,11 @@ final class InvalidArguments {
                         64,
                         "no drill is called etcd-leader-kil; did you mean etcd-leader-kill?",
                         "muster drills"),
+                Arguments.of(
+                        List.of("run", "etcd-leader-kill", "--rate", "0"),
+                        64,
+                        "--rate 0 is not a number of calls per second",
+                        "muster run etcd-leader-kill "),
                 Arguments.of(List.of("run", "./no-such.yaml"), 64, "there is no such file", "muster drills"),
                 Arguments.of(List.of("plan", "nothing-like-it"), 64, "no drill is called", "muster drills"),
                 Arguments.of(

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import muster.cli.context.CliContext;
@@ -33,9 +34,16 @@ record Typed(String out, String err, int exit) {
                 PrintStream errStream = new PrintStream(err, true, StandardCharsets.UTF_8)) {
             Terminal terminal = new Terminal(outStream, errStream, new Style(false), new Style(false), false, false);
             Path home = Path.of("..").toRealPath();
-            int exit =
-                    Main.run(new CliContext(new StateFolder(state), home, terminal, environment, List.of(arguments)));
+            int exit = Main.run(new CliContext(
+                    new StateFolder(state), home, terminal, onBusyMachine(environment), List.of(arguments)));
             return new Typed(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), exit);
         }
+    }
+
+    /** Tests share their machine, so their drills inject without a steady cluster, unless a test sets the variable itself. */
+    private static Map<String, String> onBusyMachine(Map<String, String> environment) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.putIfAbsent("MUSTER_ALLOW_UNSTEADY", "1");
+        return all;
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliError;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.rehearsal.AttendedRehearsal;
 import muster.cli.rehearsal.GuidedRehearsal;
 import muster.cli.rehearsal.LabPageServers;
@@ -33,6 +34,7 @@ import muster.pages.runbook.SiteKind;
 import muster.sites.OpenCluster;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -86,12 +88,16 @@ public final class RehearseCommand extends MusterCommand {
             description = "Name of the site; confirms a drill that exceeds its fault tolerance.")
     private @Nullable String confirm;
 
+    @Mixin
+    private SteadinessFlags steadiness = new SteadinessFlags();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (site == null) {
             context().launcher().enterLab();
         }
-        SourcedDrill sourced = context().drills().find(name);
+        steadiness.validate(context());
+        SourcedDrill sourced = steadiness.apply(context(), context().drills().find(name));
         return site == null ? inLab(sourced) : onSite(sourced, site);
     }
 
@@ -143,7 +149,7 @@ public final class RehearseCommand extends MusterCommand {
     }
 
     private UnattendedRehearsal rehearsal(List<PageCommand> page) {
-        return new UnattendedRehearsal(context(), page, Duration.ofSeconds(after));
+        return new UnattendedRehearsal(context(), page, Duration.ofSeconds(after), steadiness);
     }
 
     private int finish(SourcedDrill sourced, SiteKind kind, RehearsedPage result) {

@@ -5,6 +5,7 @@ import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
@@ -25,6 +26,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit: 0 all holds, 1 broken, 2 undecided, 3 could not start,",
             "4 faults left open, 130 interrupted and recovered.",
+            "",
+            "If calls fail before the fault, Muster waits up to 15 s for a steady cluster.",
+            "Otherwise it injects nothing, names the cause, and exits with 2.",
             "",
             "  muster run etcd-leader-kill",
             "  muster run etcd-quorum-loss --confirm lab",
@@ -57,6 +61,9 @@ public final class RunCommand extends MusterCommand {
     private @Nullable String site;
 
     @Mixin
+    private SteadinessFlags steadiness = new SteadinessFlags();
+
+    @Mixin
     private PodFlags pods = new PodFlags();
 
     @Mixin
@@ -70,9 +77,9 @@ public final class RunCommand extends MusterCommand {
         if (site == null) {
             context().launcher().enterLab();
         }
-        SourcedDrill sourced = context().drills().find(drill);
+        SourcedDrill sourced = steadiness.apply(context(), context().drills().find(drill));
         DrillCommandRunner drillRunner = new DrillCommandRunner(
-                context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics);
+                context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics, steadiness);
         if (site != null) {
             lab.refuseWith("--site", context().typed());
             return new SiteSession(context(), site, pods.set())

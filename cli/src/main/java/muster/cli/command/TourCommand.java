@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.catalog.SourcedDrill;
 import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
+import muster.cli.screen.TourLesson;
 import muster.cli.screen.TourScreen;
 import muster.engine.report.Findings;
 import muster.sites.OpenCluster;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code muster tour}. */
@@ -22,30 +25,11 @@ import picocli.CommandLine.Option;
             "Takes about three minutes: a leader dies, a majority dies, and two PostgreSQL",
             "servers accept writes at the same time.",
             "",
-            "Exit: 0 all three went as expected; otherwise the code of the drill that did not.",
+            "Exit: 0 all three went as expected, or the code of the drill that did not.",
             "",
             "  muster tour"
         })
 public final class TourCommand extends MusterCommand {
-
-    /** The drills of the tour, in order, each with what it teaches. */
-    private enum Lesson {
-        LEADER("etcd-leader-kill", "The members of etcd elect a new leader themselves. Until then, all writes fail."),
-        MAJORITY(
-                "etcd-quorum-loss",
-                "Without a majority, etcd refuses writes: it gives up availability, so that no write is ever lost."),
-        SPLIT_BRAIN(
-                "postgres-split-brain",
-                "PostgreSQL has no elections. Two primaries both accept writes, and an operator must reconcile them.");
-
-        private final String drill;
-        private final String lesson;
-
-        Lesson(String drill, String lesson) {
-            this.drill = drill;
-            this.lesson = lesson;
-        }
-    }
 
     /** A run with this exit code or a higher one did not reach its end. */
     private static final int NOT_COMPLETE = 3;
@@ -53,8 +37,12 @@ public final class TourCommand extends MusterCommand {
     @Option(names = "--keep", description = "Keep the lab that this command started.")
     private boolean keep;
 
+    @Mixin
+    private SteadinessFlags steadiness = new SteadinessFlags();
+
     @Override
     public Integer call() throws InterruptedException {
+        steadiness.validate(context());
         return new LabSession(context(), keep).withBothStores(_ -> visit());
     }
 
@@ -62,29 +50,29 @@ public final class TourCommand extends MusterCommand {
         TourScreen screen = new TourScreen(terminal().outStyle());
         List<Integer> exits = new ArrayList<>();
         int number = 0;
-        for (Lesson stop : Lesson.values()) {
+        for (TourLesson stop : TourLesson.values()) {
             number++;
-            Findings findings = rehearse(stop.drill);
+            Findings findings = rehearse(stop.drill());
             exits.add(findings.exit());
             if (findings.exit() >= NOT_COMPLETE) {
                 return findings.exit();
             }
             stdout().print(screen.stop(
-                    "%d of %d".formatted(number, Lesson.values().length),
+                    "%d of %d".formatted(number, TourLesson.values().length),
                     findings.facts().title(),
                     findings.sentence(),
-                    stop.lesson));
+                    stop.learnedFrom(findings)));
         }
         stdout().print(screen.end());
         return exits.stream().filter(exit -> exit != 0).findFirst().orElse(0);
     }
 
     private Findings rehearse(String name) throws InterruptedException {
-        SourcedDrill drill = context().drills().find(name);
+        SourcedDrill drill = steadiness.apply(context(), context().drills().find(name));
         try (OpenCluster cluster = sites().drillCluster(drill.drill().store())) {
             BlastRadiusConfirmation confirmation =
                     new BlastRadiusConfirmation(context(), cluster.site().name());
-            return new DrillCommandRunner(context(), false, confirmation, new MetricsFlags())
+            return new DrillCommandRunner(context(), false, confirmation, new MetricsFlags(), steadiness)
                     .rehearse(drill.drill(), drill.text(), cluster)
                     .findings();
         }

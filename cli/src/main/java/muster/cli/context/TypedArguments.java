@@ -60,6 +60,13 @@ public record TypedArguments(List<String> words) {
         return new TypedArguments(all);
     }
 
+    /** Returns a copy with an option that takes no value. */
+    public TypedArguments withSwitch(String option) {
+        List<String> all = new ArrayList<>(words);
+        all.add(optionsEnd(), option);
+        return new TypedArguments(all);
+    }
+
     /** Returns the whole command, quoted for a shell, on one line, with its passwords hidden. */
     public Suggestion suggestion() {
         return Suggestion.of(

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.pages.runbook.PageCommand;
@@ -21,13 +22,15 @@ public final class UnattendedRehearsal {
     private final CliContext context;
     private final List<PageCommand> page;
     private final Duration after;
+    private final SteadinessFlags steadiness;
 
     /**
      * @param context the state folder, terminal, environment and arguments
      * @param page all commands of the page
      * @param after the time from the fault to the commands
      */
-    public UnattendedRehearsal(CliContext context, List<PageCommand> page, Duration after) {
+    public UnattendedRehearsal(CliContext context, List<PageCommand> page, Duration after, SteadinessFlags steadiness) {
+        this.steadiness = steadiness;
         this.context = context;
         this.page = page;
         this.after = after;
@@ -47,7 +50,7 @@ public final class UnattendedRehearsal {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<DrillCommandRunner.FinishedRun> running = threads.submit(() -> {
                 try {
-                    return new DrillCommandRunner(context, false, confirmation, new MetricsFlags())
+                    return new DrillCommandRunner(context, false, confirmation, new MetricsFlags(), steadiness)
                             .rehearse(sourced.drill(), sourced.text(), cluster, injection);
                 } finally {
                     injection.end();

@@ -7,17 +7,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import muster.cli.context.CliContext;
 import muster.cli.context.DrillSignals;
 import muster.cli.context.Terminal;
 import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.flags.TraceFlags;
 import muster.cli.screen.DrillProgress;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.PlanScreen;
+import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
+import muster.engine.drill.SteadyLimits;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
 import muster.engine.history.Evidence;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.LeadershipView;
@@ -25,6 +31,7 @@ import muster.engine.history.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
+import muster.engine.run.CalmWait;
 import muster.engine.run.Plan;
 import muster.engine.run.Planner;
 import muster.engine.run.RunRequest;
@@ -42,12 +49,24 @@ public final class DrillCommandRunner {
 
     private final CliContext context;
     private final boolean json;
+    private final boolean allowsUnsteady;
     private final BlastRadiusConfirmation confirmation;
     private final MetricsFlags monitoring;
     private final Optional<TraceCollector> collector;
 
+    /** Creates the runner of a command without {@link SteadinessFlags}. */
     public DrillCommandRunner(
             CliContext context, boolean json, BlastRadiusConfirmation confirmation, MetricsFlags monitoring) {
+        this(context, json, confirmation, monitoring, new SteadinessFlags());
+    }
+
+    public DrillCommandRunner(
+            CliContext context,
+            boolean json,
+            BlastRadiusConfirmation confirmation,
+            MetricsFlags monitoring,
+            SteadinessFlags steadiness) {
+        this.allowsUnsteady = steadiness.allowsUnsteady(context.environment());
         monitoring.validate();
         this.monitoring = monitoring;
         this.collector = monitoring.traces().collector();
@@ -89,10 +108,27 @@ public final class DrillCommandRunner {
         terminal.err().println();
         confirmation.require(plan);
         Instant began = Instant.now();
-        RunFolder folder =
-                run(new RunRequest(drill, text, plan, context.command(), context.version()), cluster, subscriber);
+        RunRequest request = new RunRequest(drill, text, plan, context.command(), context.version());
+        RunFolder folder;
+        try {
+            folder = run(allowsUnsteady ? request : request.requiringSteady(CalmWait.USUAL), cluster, subscriber);
+        } catch (UserException e) {
+            throw e.exit() == Exit.UNDECIDED ? e.withRemedy(whenUnsteady(request, cluster)) : e;
+        }
         keepServerLogs(cluster, began, folder);
         return new FinishedRun(folder, report(drill, folder));
+    }
+
+    /** Returns the typed command with a lower rate, or with the option to go on if a lower rate would leave a check undecided. */
+    private Suggestion whenUnsteady(RunRequest request, OpenCluster cluster) {
+        OptionalInt rate = SteadyLimits.of(
+                        request.drill(), request.plan().prediction().allowed())
+                .lowerRate(request.drill().workload(), cluster.site().members().size());
+        return rate.isPresent()
+                ? context.typed()
+                        .with(SteadinessFlags.RATE, Integer.toString(rate.getAsInt()))
+                        .suggestion()
+                : context.typed().withSwitch(SteadinessFlags.ALLOW).suggestion();
     }
 
     private RunFolder run(RunRequest request, OpenCluster cluster, Consumer<JournalEntry> subscriber)

@@ -124,10 +124,14 @@ public final class DrillProgress implements Consumer<JournalEntry> {
         if (open == null || open.name().equals("inject") || open.name().equals("await")) {
             return;
         }
-        if (step.doubt() == null) {
-            done(open.name(), atNanos - open.atNanos(), step.text());
-        } else {
+        if (step.doubt() != null) {
             printProblem(open.name(), "%s: %s".formatted(step.doubt(), step.text()));
+        } else if (step.failedCalls() != null && step.failedCalls() > 0) {
+            line.println(
+                    row("!", open.name(), atNanos - open.atNanos(), step.text()).replaceFirst("!", style.warning("!")));
+            resume();
+        } else {
+            done(open.name(), atNanos - open.atNanos(), step.text());
         }
     }
 

@@ -34,6 +34,13 @@ class DrillProgressTest {
     }
 
     @Test
+    void failedCalls_haveNoTickEvenIfTheyAreFewOrExpected() {
+        assertThat(printed(new Event.StepEnded("1", "500 writes, 480 reads, 3 failed", null, 3L)))
+                .contains("! steady")
+                .doesNotContain("✓");
+    }
+
+    @Test
     void longLine_isWrappedAtTheTerminalsWidth() {
         assertThat(printed(new Event.StepEnded("1", "n1: no connection on port 5432, 51 packets dropped; ".repeat(4))))
                 .contains("\n" + " ".repeat(25))

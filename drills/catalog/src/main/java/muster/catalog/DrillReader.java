@@ -58,8 +58,32 @@ public final class DrillReader {
      * @throws UserException for the same reasons as {@link #read(Path)}
      */
     public static SourcedDrill read(Path path, String name) {
+        return parse(text(path), path, name);
+    }
+
+    /**
+     * Returns a drill with another rate of its load. The text changes too, because a run stores it, and its report is made from that copy.
+     *
+     * @throws UserException if the drill is not valid at this rate
+     */
+    public static SourcedDrill withRate(SourcedDrill sourced, int rate) {
+        String text = sourced.text();
+        String old = sourced.drill().workload().ratePerSecond() + "/s";
+        // A title or a comment may name the rate as well.
+        for (int at = text.indexOf(old); at >= 0; at = text.indexOf(old, at + 1)) {
+            String changed = text.substring(0, at) + rate + "/s" + text.substring(at + old.length());
+            SourcedDrill candidate =
+                    parse(changed, sourced.path(), sourced.drill().name());
+            if (candidate.drill().workload().ratePerSecond() == rate) {
+                return candidate;
+            }
+        }
+        throw UserException.usage(
+                CatalogError.RATE_NOT_REPLACED.with(sourced.path()), "write it without escapes, such as rate: 200/s");
+    }
+
+    private static SourcedDrill parse(String text, Path path, String name) {
         YamlProblems problems = new YamlProblems();
-        String text = text(path);
         Optional<Drill> drill = YamlTree.read(text, problems)
                 .flatMap(root -> drill(root, problems))
                 .map(unnamed -> unnamed.apply(name));

@@ -69,6 +69,16 @@ class DrillReaderTest {
     }
 
     @Test
+    void withRate_changesTheRateOfTheDrillAndOfItsText() {
+        String comment = "# 100/s is enough\n";
+
+        SourcedDrill slower = DrillReader.withRate(read(comment + Samples.VALID), 25);
+
+        assertThat(slower.drill().workload().ratePerSecond()).isEqualTo(25);
+        assertThat(slower.text()).isEqualTo(comment + Samples.VALID.replace("rate: 100/s", "rate: 25/s"));
+    }
+
+    @Test
     void read_parsesEveryField() {
         SourcedDrill sourced = read(Samples.VALID);
         assertThat(sourced.text()).isEqualTo(Samples.VALID);

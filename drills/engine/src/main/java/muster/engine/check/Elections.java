@@ -55,9 +55,14 @@ public record Elections(int atMost) implements Check {
                                 .count()
                         - 1);
         List<LeaderTerm> since = terms.terms().subList(earlier, terms.terms().size());
+        long baseline = evidence.stepsBeginNanos();
+        int unmeasured = (int) terms.terms().stream()
+                .skip(1)
+                .filter(leaderTerm -> leaderTerm.fromNanos() < baseline)
+                .count();
         int before = elections(
                 evidence,
-                terms.terms().subList(0, earlier + 1),
+                terms.terms().subList(Math.min(unmeasured, earlier), earlier + 1),
                 since.getFirst().term());
         return Baseline.judged(
                 evidence,

@@ -6,6 +6,10 @@ public enum EngineError implements ErrorTemplate {
     ACTION_TOO_SLOW("it took longer than the {seconds} s that the drill allows"),
     ANOTHER_DRILL_RUNS("another drill runs from {folder}: {holder}"),
     CANCELLED("cancelled before a packet filter was tried"),
+    CLUSTER_NOT_STEADY(
+            "not steady after {seconds} s without a fault: {problem}. The cause is the cluster or the network to it,"
+                    + " because this machine is not overloaded ({load}). Nothing was injected. To inject anyway, add"
+                    + " --allow-unsteady; checks of time may then be undecided."),
     CLUSTER_UNHEALTHY("{reason}; a drill needs a healthy cluster"),
     CLUSTER_BECAME_UNHEALTHY("cluster-unhealthy", "the cluster became unhealthy before a fault was injected: {reason}"),
     DIRECTORY_NOT_CREATED("cannot create the directory {folder}: {reason}"),
@@ -15,6 +19,10 @@ public enum EngineError implements ErrorTemplate {
     FAULT_NOT_POSSIBLE("{member}: {reason}"),
     FILE_NOT_WRITTEN("{file} cannot be written: {reason}"),
     HALT_FLAG_NOT_CHANGED("file-not-written", "{file} cannot be changed: {reason}"),
+    MACHINE_NOT_STEADY(
+            "not steady after {seconds} s without a fault: {problem}. This machine is overloaded ({load}): stop other"
+                    + " work on it, or lower the rate. Nothing was injected. To inject anyway, add --allow-unsteady; checks of"
+                    + " time may then be undecided."),
     STEP_LOG_NOT_CREATED("file-not-written", "{folder} cannot be written: {reason}; nothing was changed"),
     INTERRUPTED("cancelled before anything was changed"),
     LEDGER_NOT_WRITTEN("the ledger {file} cannot be written: {reason}"),

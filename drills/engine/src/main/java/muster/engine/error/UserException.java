@@ -88,6 +88,11 @@ public final class UserException extends CodedException {
         return unrecovered(message, Suggestion.of(remedy), cause);
     }
 
+    /** Creates the error for a drill that was not run because it could not have been decided: exit code 2. */
+    public static UserException undecided(ErrorMessage message, @CompileTimeConstant String remedy) {
+        return new UserException(message, Suggestion.of(remedy), null, Exit.UNDECIDED);
+    }
+
     /**
      * Creates the error for a signal that arrived before anything was changed.
      *

@@ -26,7 +26,11 @@ public sealed interface Event {
      * @param text a description of the step
      */
     @JsonTypeName("step-began")
-    record StepStarted(String step, @JsonProperty("word") String name, String text) implements Event {}
+    record StepStarted(String step, @JsonProperty("word") String name, String text) implements Event {
+
+        /** The name of a step that no drill file has: the run observes an unsteady cluster again before its first fault. */
+        public static final String CALM = "calm";
+    }
 
     /**
      * A step of the timeline ended.
@@ -34,9 +38,19 @@ public sealed interface Event {
      * @param step the step's number
      * @param text a description of the result
      * @param doubt why the result does not meet the drill's requirements, such as an unsteady cluster; null if it does
+     * @param failedCalls the number of calls that failed during a steady step; null for other steps
      */
     @JsonTypeName("step-ended")
-    record StepEnded(String step, String text, @Nullable String doubt) implements Event {
+    record StepEnded(
+            String step,
+            String text,
+            @Nullable String doubt,
+            @Nullable Long failedCalls) implements Event {
+
+        /** Creates the event of a step that counts no calls. */
+        public StepEnded(String step, String text, @Nullable String doubt) {
+            this(step, text, doubt, null);
+        }
 
         /** Creates the event of a step whose result meets the drill's requirements. */
         public StepEnded(String step, String text) {

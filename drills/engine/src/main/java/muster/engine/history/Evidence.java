@@ -181,16 +181,20 @@ public record Evidence(
     }
 
     /**
-     * The start of the first step of the timeline. Calls sent earlier only warmed up Muster's own clients.
+     * The start of the first step of the timeline. Calls sent earlier only warmed up Muster's own clients. If the run
+     * had to wait for a steady cluster, it counts from the last round of that wait.
      *
      * @return {@link Long#MIN_VALUE} if no step started
      */
     public long stepsBeginNanos() {
-        return journal.stream()
-                .filter(entry -> entry.event() instanceof Event.StepStarted)
-                .mapToLong(JournalEntry::atNanos)
-                .findFirst()
-                .orElse(Long.MIN_VALUE);
+        long begin = Long.MIN_VALUE;
+        for (JournalEntry entry : journal) {
+            if (entry.event() instanceof Event.StepStarted step
+                    && (begin == Long.MIN_VALUE || step.name().equals(Event.StepStarted.CALM))) {
+                begin = entry.atNanos();
+            }
+        }
+        return begin;
     }
 
     /**

@@ -2,12 +2,14 @@ package muster.engine.history;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
@@ -164,6 +166,18 @@ public record StateFolder(Path path) {
                     EngineError.DIRECTORY_NOT_CREATED.with(folder, e),
                     Suggestion.of("make %s writable, or set MUSTER_STATE_HOME to another folder", path),
                     e);
+        }
+    }
+
+    /** Deletes the folder of a run that measured nothing, and that of its drill if this was its only run. */
+    public void discard(RunFolder run) {
+        try {
+            Folders.delete(run.path());
+            Files.delete(Objects.requireNonNull(run.path().getParent()));
+        } catch (DirectoryNotEmptyException _) {
+            // The drill has other runs.
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

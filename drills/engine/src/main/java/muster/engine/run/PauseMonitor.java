@@ -1,5 +1,6 @@
 package muster.engine.run;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,15 @@ final class PauseMonitor implements AutoCloseable {
     PauseMonitor(RunClock clock) {
         this.clock = clock;
         this.thread = Thread.ofPlatform().daemon().name("pause-monitor").start(this::measure);
+    }
+
+    /** Returns the longest delay since a time of the run. */
+    synchronized Duration longestSince(long fromNanos) {
+        return Duration.ofNanos(IntStream.range(0, count)
+                .filter(i -> dueNanos[i] >= fromNanos)
+                .mapToLong(i -> lateNanos[i])
+                .max()
+                .orElse(0));
     }
 
     /** Stops measuring and returns the result. */
@@ -55,14 +65,17 @@ final class PauseMonitor implements AutoCloseable {
         while (!stopped) {
             long due = clock.getAsLong() + PAUSE_NANOS;
             LockSupport.parkNanos(PAUSE_NANOS);
-            long late = Math.max(0, clock.getAsLong() - due);
-            if (count == lateNanos.length) {
-                dueNanos = Arrays.copyOf(dueNanos, count * 2);
-                lateNanos = Arrays.copyOf(lateNanos, count * 2);
-            }
-            dueNanos[count] = due;
-            lateNanos[count] = late;
-            count++;
+            keep(due, Math.max(0, clock.getAsLong() - due));
         }
+    }
+
+    private synchronized void keep(long due, long late) {
+        if (count == lateNanos.length) {
+            dueNanos = Arrays.copyOf(dueNanos, count * 2);
+            lateNanos = Arrays.copyOf(lateNanos, count * 2);
+        }
+        dueNanos[count] = due;
+        lateNanos[count] = late;
+        count++;
     }
 }

@@ -1,10 +1,15 @@
 package muster.engine.run;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
+import muster.engine.history.LeadershipView;
+import muster.engine.history.RunFacts;
+import muster.engine.history.StatusSample;
 
 /**
  * The environment of a run.
@@ -15,6 +20,9 @@ import muster.engine.cluster.Store;
  * @param stateSource the source of the state of nodes and workloads; only used if there are secondary stores
  */
 public record RunContext(Site site, Store store, List<SecondaryStore> secondaryStores, ClusterStateSource stateSource) {
+
+    private static final Duration STATUS_DEADLINE = Duration.ofSeconds(1);
+
     public RunContext {
         secondaryStores = List.copyOf(secondaryStores);
     }
@@ -22,5 +30,30 @@ public record RunContext(Site site, Store store, List<SecondaryStore> secondaryS
     /** Creates an environment without secondary stores. */
     public RunContext(Site site, Store store) {
         this(site, store, List.of(), ClusterStateSource.unknown());
+    }
+
+    /** Asks the members, and returns what is known at the start of a run. */
+    RunFacts facts(RunRequest request, String name, Instant now, RunClock clock) throws InterruptedException {
+        LeadershipView view = StatusProbe.pollAll(store, site.members(), clock.zeroNanos(), STATUS_DEADLINE);
+        String version = view.states().values().stream()
+                .map(StatusSample.MemberState::version)
+                .distinct()
+                .reduce((left, right) -> left + ", " + right)
+                .orElse("unknown");
+        return new RunFacts(
+                name,
+                request.drill().name(),
+                request.drill().title(),
+                site.name(),
+                store.name(),
+                version,
+                request.version(),
+                now,
+                site.members(),
+                site.timers(),
+                request.plan().prediction(),
+                request.plan().arithmetic(),
+                store.instrument(),
+                site.latencyCaveat().orElse(null));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import muster.engine.drill.Drill;
 import muster.engine.history.RunFolder;
 import muster.engine.json.Json;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input of a {@link Runner}.
@@ -16,6 +17,7 @@ import muster.engine.json.Json;
  * @param version the version of Muster
  * @param unannounced true if nobody may learn from the run's files or from the nodes which fault will be injected
  * @param armed the faults that are not part of the drill's steps
+ * @param calmWait how long to wait for a steady cluster before the first fault; null to inject in any case
  */
 public record RunRequest(
         Drill drill,
@@ -24,11 +26,29 @@ public record RunRequest(
         String command,
         String version,
         boolean unannounced,
-        ArmedFaults armed) {
+        ArmedFaults armed,
+        @Nullable CalmWait calmWait) {
+
+    /** Creates the input of a run that does not need a steady cluster. */
+    public RunRequest(
+            Drill drill,
+            String drillText,
+            Plan plan,
+            String command,
+            String version,
+            boolean unannounced,
+            ArmedFaults armed) {
+        this(drill, drillText, plan, command, version, unannounced, armed, null);
+    }
 
     /** Creates the input of an announced run. */
     public RunRequest(Drill drill, String drillText, Plan plan, String command, String version) {
         this(drill, drillText, plan, command, version, false, ArmedFaults.NONE);
+    }
+
+    /** Returns a copy that stops before its first fault or action unless the cluster is steady. */
+    public RunRequest requiringSteady(CalmWait wait) {
+        return new RunRequest(drill, drillText, plan, command, version, unannounced, armed, wait);
     }
 
     /** True if the run may need a recovery, so that it must lock the site. */

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.EngineError;
+import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.Ledger;
@@ -27,12 +29,9 @@ import muster.engine.history.ChecksummedLog;
 import muster.engine.history.Event;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.JournalEntry;
-import muster.engine.history.LeadershipView;
 import muster.engine.history.RecoveredWrite;
-import muster.engine.history.RunFacts;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
-import muster.engine.history.StatusSample;
 import muster.engine.history.Terminology;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Runner {
 
-    private static final Duration STATUS_DEADLINE = Duration.ofSeconds(1);
     private static final Duration STORE_LIMIT = Duration.ofSeconds(10);
     private static final long WRITES_PER_MILLI = 10;
 
@@ -128,7 +126,8 @@ public final class Runner {
      * Runs a drill to its end.
      *
      * @return the folder with the evidence, which alone shows whether the drill succeeded
-     * @throws UserException if the drill could not start; nothing was changed then
+     * @throws UserException if the drill could not start, or the cluster was not steady before its first fault; nothing was changed
+     *     then, and no run is kept
      * @throws ClusterException if the store refused the workload; no fault was injected then
      */
     public RunFolder run(RunRequest request) {
@@ -180,6 +179,7 @@ public final class Runner {
             throws InterruptedException {
         RunFolder folder = state.begin(name);
         RunClock clock = RunClock.start();
+        Optional<UserException> unsteady;
         try (Ledger ledger = Ledger.open(state.ledger());
                 Journal journal =
                         new Journal(ChecksummedLog.open(folder.journal(), request.unannounced()), clock, subscribers);
@@ -189,7 +189,7 @@ public final class Runner {
             request.saveAtStart(folder);
             RunRecording recording =
                     new RunRecording(name, folder, clock, journal, views, metrics, history, new AtomicBoolean());
-            journal.accept(new Event.RunStarted(facts(request, name, now, clock)));
+            journal.accept(new Event.RunStarted(context.facts(request, name, now, clock)));
             if (lock != null) {
                 journal.accept(new Event.LockTaken(lock.token(), lock.describe()));
             }
@@ -200,7 +200,8 @@ public final class Runner {
                     WorkloadRecord left = WorkloadRecord.begin(state, note(name, secondary.store(), null));
                     secondaries.add(new SecondaryWorkload(secondary, name, folder, clock, journal, left));
                 }
-                execute(request, recording, secondaries, new Conditions(now, ledger, lock == null ? "" : lock.token()));
+                unsteady = execute(
+                        request, recording, secondaries, new Conditions(now, ledger, lock == null ? "" : lock.token()));
                 if (recording.removed().get()) {
                     workload.forget();
                 }
@@ -216,6 +217,11 @@ public final class Runner {
         } catch (UncheckedIOException e) {
             throw unwritable(folder, name, e.getCause());
         }
+        if (unsteady.isPresent()) {
+            // Comparisons, histories and decision records would take its figures for those of the fault.
+            state.discard(folder);
+            throw unsteady.get();
+        }
         state.markLatest(folder);
         return folder;
     }
@@ -227,31 +233,8 @@ public final class Runner {
     /** The conditions of a run: its start time, the ledger, and the token of the site's lock. */
     private record Conditions(Instant began, Ledger ledger, String token) {}
 
-    private RunFacts facts(RunRequest request, String name, Instant now, RunClock clock) throws InterruptedException {
-        LeadershipView view = StatusProbe.pollAll(store, site.members(), clock.zeroNanos(), STATUS_DEADLINE);
-        String version = view.states().values().stream()
-                .map(StatusSample.MemberState::version)
-                .distinct()
-                .reduce((left, right) -> left + ", " + right)
-                .orElse("unknown");
-        return new RunFacts(
-                name,
-                request.drill().name(),
-                request.drill().title(),
-                site.name(),
-                store.name(),
-                version,
-                request.version(),
-                now,
-                site.members(),
-                site.timers(),
-                request.plan().prediction(),
-                request.plan().arithmetic(),
-                store.instrument(),
-                site.latencyCaveat().orElse(null));
-    }
-
-    private void execute(
+    /** Returns the error of a run that stopped because the cluster was not steady. */
+    private Optional<UserException> execute(
             RunRequest request, RunRecording recording, SecondaryWorkloads secondaries, Conditions conditions)
             throws IOException, InterruptedException {
         secondaries.prepare(PREPARE_LIMIT);
@@ -262,6 +245,8 @@ public final class Runner {
                     recording.force();
                     secondaries.force();
                 })) {
+            Steadiness steadiness =
+                    new Steadiness(request, liveStats, since -> MachineLoad.measure(pauseMonitor.longestSince(since)));
             LoadGenerator load = new LoadGenerator(
                     request.drill().workload(),
                     store,
@@ -297,6 +282,7 @@ public final class Runner {
                         injectionContext,
                         Terminology.of(store.name()),
                         liveStats,
+                        steadiness,
                         () -> load.warm() && secondaries.warm(),
                         () -> finished,
                         () -> {
@@ -316,6 +302,7 @@ public final class Runner {
             }
             settle(recording, conditions.began(), storeLimit(liveStats.writesAcknowledged()));
             secondaries.settle(STORE_LIMIT);
+            return steadiness.refusal();
         }
     }
 
@@ -335,7 +322,10 @@ public final class Runner {
                                     ? new Event.RunFailed(why)
                                     : new Event.Interrupted(name == null ? "INT" : name));
         } catch (CodedException e) {
-            recording.journal().accept(new Event.RunFailed(String.valueOf(e.getMessage())));
+            recording
+                    .journal()
+                    .accept(new Event.RunFailed(
+                            e.exit() == Exit.UNDECIDED ? "not steady; nothing was injected" : e.getMessage()));
         }
         // The clean-up must not be interrupted, neither by the signal that ended the drill nor by a later one.
         uninterruptible();

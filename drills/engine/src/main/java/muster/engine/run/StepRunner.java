@@ -44,6 +44,7 @@ final class StepRunner {
 
     private final InjectionContext injectionContext;
     private final LiveStats liveStats;
+    private final Steadiness steadiness;
     private final BooleanSupplier warm;
     private final BooleanSupplier finished;
     private final RecordingCheck recordingCheck;
@@ -61,10 +62,12 @@ final class StepRunner {
             InjectionContext injectionContext,
             Terminology terms,
             LiveStats liveStats,
+            Steadiness steadiness,
             BooleanSupplier warm,
             BooleanSupplier finished,
             RecordingCheck recordingCheck) {
         this.terms = terms;
+        this.steadiness = steadiness;
         this.warm = warm;
         this.finished = finished;
         this.injectionContext = injectionContext;
@@ -98,7 +101,8 @@ final class StepRunner {
             if (finished.getAsBoolean()) {
                 return List.of();
             }
-            requireHealthyAtFirst(LONG_RUN_HEALTHY_WITHIN);
+            requireHealthy(LONG_RUN_HEALTHY_WITHIN);
+            changed = true;
             hit.push(armed.injected().getFirst());
         }
         int first = injections + 1;
@@ -113,10 +117,10 @@ final class StepRunner {
             number++;
             String place = prefix + number;
             switch (step) {
-                case Step.Steady steady -> steady(place, steady);
+                case Step.Steady steady -> steady(place, "steady", steady.length());
                 case Step.Inject inject -> inject(place, inject);
                 case Step.Perform action -> {
-                    requireHealthyAtFirst();
+                    requireReadyAtFirst(place);
                     actionRunner.perform(place, action, hit);
                 }
                 case Step.AwaitRedundancy await -> await(place, await);
@@ -124,27 +128,29 @@ final class StepRunner {
         }
     }
 
-    private void steady(String place, Step.Steady steady) throws InterruptedException {
-        note(new Event.StepStarted(
-                place, "steady", "%d s".formatted(steady.length().toSeconds())));
+    private void steady(String place, String name, Duration length) throws InterruptedException {
+        steadiness.begin();
+        note(new Event.StepStarted(place, name, "%d s".formatted(length.toSeconds())));
         long writes = liveStats.writesAcknowledged();
         long reads = liveStats.readsAcknowledged();
         long failed = liveStats.failed();
-        pauseUnlessFinished(now() + steady.length().toNanos());
+        pauseUnlessFinished(now() + length.toNanos());
         long wrote = liveStats.writesAcknowledged() - writes;
         long read = liveStats.readsAcknowledged() - reads;
         CallCount calls = new CallCount(wrote + read + liveStats.failed() - failed, liveStats.failed() - failed);
+        Optional<String> problem = steadiness.end().filter(_ -> !changed);
+        String doubt = calls.steady() || !hit.isEmpty()
+                ? problem.map("not steady (%s)"::formatted).orElse(null)
+                : "not steady, although no fault is active";
         note(new Event.StepEnded(
-                place,
-                "%d writes, %d reads, %d failed".formatted(wrote, read, calls.failed()),
-                calls.steady() || !hit.isEmpty() ? null : "not steady, although no fault is active"));
+                place, "%d writes, %d reads, %d failed".formatted(wrote, read, calls.failed()), doubt, calls.failed()));
     }
 
     private void inject(String place, Step.Inject inject) throws InterruptedException {
         if (finished.getAsBoolean()) {
             return;
         }
-        requireHealthyAtFirst();
+        requireReadyAtFirst(place);
         LeadershipView view = inspect();
         actionRunner.faultBegins(view);
         TargetResolver targets = new TargetResolver(injectionContext.site().members());
@@ -182,18 +188,25 @@ final class StepRunner {
     }
 
     /**
-     * Checks that the cluster is healthy before the first fault or action. The plan checked this too, but before the operator confirmed the
+     * Checks that the cluster is healthy and steady before the first fault or action. The plan checked its health too, but before the operator confirmed the
      * drill and before the load started. Waits for a short time, so that an election in progress can end.
      */
-    private void requireHealthyAtFirst() throws InterruptedException {
-        requireHealthyAtFirst(HEALTHY_WITHIN);
-    }
-
-    private void requireHealthyAtFirst(Duration within) throws InterruptedException {
+    private void requireReadyAtFirst(String place) throws InterruptedException {
         if (changed) {
             return;
         }
-        changed = true;
+        for (int round = 0; ; round++) {
+            requireHealthy(HEALTHY_WITHIN);
+            Optional<Duration> again = steadiness.nextRound(round);
+            if (again.isEmpty()) {
+                changed = true;
+                return;
+            }
+            steady(place + (char) ('a' + round), Event.StepStarted.CALM, again.get());
+        }
+    }
+
+    private void requireHealthy(Duration within) throws InterruptedException {
         long limit = now() + within.toNanos();
         while (true) {
             Optional<String> problem = ClusterHealth.problem(inspect(), terms);

@@ -209,7 +209,8 @@ class RunnerTest {
         Consumer<JournalEntry> trouble = entry -> {
             if (entry.event() instanceof Event.StepStarted(String step, String _, String _) && step.equals("1")) {
                 rehearsal.store.shut(FakeStore.WhileShut.REFUSED);
-            } else if (entry.event() instanceof Event.StepEnded(String step, String _, String _) && step.equals("1")) {
+            } else if (entry.event() instanceof Event.StepEnded ended
+                    && ended.step().equals("1")) {
                 rehearsal.store.open();
             }
         };

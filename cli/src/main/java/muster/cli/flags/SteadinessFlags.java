@@ -1,0 +1,69 @@
+package muster.cli.flags;
+
+import java.util.Locale;
+import java.util.Map;
+import muster.catalog.DrillReader;
+import muster.catalog.SourcedDrill;
+import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
+import muster.engine.drill.Workload;
+import muster.engine.error.UserException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of every command that runs drills, for a cluster that is not steady before the fault. */
+public final class SteadinessFlags {
+
+    /** The option that injects although the cluster is not steady. */
+    public static final String ALLOW = "--allow-unsteady";
+
+    /** The option that replaces the rate of a drill's load. */
+    public static final String RATE = "--rate";
+
+    private static final String VARIABLE = "MUSTER_ALLOW_UNSTEADY";
+
+    @Option(names = ALLOW, description = "Inject even if calls fail before the fault. Also: " + VARIABLE + "=1.")
+    private boolean allow;
+
+    @Option(names = RATE, paramLabel = "CALLS", description = "Calls per second, instead of the drill's rate.")
+    private @Nullable String rate;
+
+    /**
+     * Checks the values; call this before a lab is started.
+     *
+     * @throws UserException if the rate or the variable is invalid
+     */
+    public void validate(CliContext context) {
+        allowsUnsteady(context.environment());
+        if (rate != null) {
+            calls(context, rate);
+        }
+    }
+
+    /** True if a drill goes on although the cluster is not steady. */
+    public boolean allowsUnsteady(Map<String, String> environment) {
+        String value = environment.getOrDefault(VARIABLE, "");
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+            case "1", "true", "yes" -> true;
+            case "", "0", "false", "no" -> allow;
+            default ->
+                throw UserException.usage(
+                        CliError.INVALID_SWITCH_VARIABLE.with(VARIABLE, value), "export " + VARIABLE + "=1");
+        };
+    }
+
+    /** Returns the drill with the rate of these flags. */
+    public SourcedDrill apply(CliContext context, SourcedDrill drill) {
+        return rate == null ? drill : DrillReader.withRate(drill, calls(context, rate));
+    }
+
+    private static int calls(CliContext context, String text) {
+        int calls = text.matches("[0-9]{1,6}(/s)?") ? Integer.parseInt(text.replace("/s", "")) : 0;
+        if (calls < 1 || calls > Workload.RATE_LIMIT) {
+            throw UserException.usage(
+                    CliError.INVALID_RATE.with(text, Workload.RATE_LIMIT),
+                    context.typed().with(RATE, "50").suggestion());
+        }
+        return calls;
+    }
+}
