@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An etcd follower stops hearing the leader
 believes: A one-way link failure affects one member, and changes neither the leader nor the term.
-teaches: [network-partition, pre-vote, leader-election]
+teaches: [network-partition, pre-vote, leader-election, consensus]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

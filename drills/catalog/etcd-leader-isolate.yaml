@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader is cut off from its peers
 believes: The majority elects a new leader, the old leader commits nothing, and no acknowledged write is lost.
-teaches: [network-partition, leader-election, stale-reads, quorum]
+teaches: [network-partition, leader-election, stale-reads, quorum, consensus, eventual-consistency, cap-and-pacelc]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader is suspended
 believes: A suspended leader costs as much as a dead one. One election replaces it, and it steps down when it resumes.
-teaches: [gray-failure, leader-election, lease]
+teaches: [gray-failure, leader-election, lease, consensus, delivery-semantics, distributed-time]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

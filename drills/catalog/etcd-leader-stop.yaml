@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader shuts down cleanly
 believes: A leader transfers its leadership before it stops, so a planned restart causes almost no write outage.
-teaches: [leadership-transfer, maintenance, leader-election]
+teaches: [leadership-transfer, maintenance, leader-election, consensus]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader's network loses one packet in five
 believes: TCP retransmits lost packets, so packet loss costs latency and at most a few elections, and no acknowledged write.
-teaches: [packet-loss, heartbeat, leader-election]
+teaches: [packet-loss, heartbeat, leader-election, consensus, delivery-semantics]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An etcd member is lost with its data and replaced
 believes: A lost member is replaced under load without a write outage. Until the new member votes, the cluster tolerates no other failure.
-teaches: [membership, learner, quorum, recovery]
+teaches: [membership, learner, quorum, recovery, consensus]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

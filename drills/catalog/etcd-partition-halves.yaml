@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A network partition splits the etcd cluster
 believes: The majority elects a new leader, the minority with the old leader commits nothing, and it rejoins when the partition ends.
-teaches: [network-partition, quorum, split-brain]
+teaches: [network-partition, quorum, split-brain, consensus, cap-and-pacelc]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

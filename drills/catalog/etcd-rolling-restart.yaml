@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Every etcd member is restarted in turn
 believes: If each member catches up before the next one restarts, a rolling restart costs only leadership transfers.
-teaches: [maintenance, upgrade, leadership-transfer]
+teaches: [maintenance, upgrade, leadership-transfer, consensus]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

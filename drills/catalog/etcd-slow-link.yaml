@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader is 50 ms away from its peers
 believes: A delay far below the election timeout costs no election. A write through the leader takes one round trip longer, and one through a follower two.
-teaches: [latency, heartbeat, leader-election]
+teaches: [latency, heartbeat, leader-election, consensus, cap-and-pacelc]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The K3s server whose etcd leads dies
 believes: The API of the other servers pauses for one election of etcd, loses no acknowledged write, and locks hold.
-teaches: [control-plane, leader-election, optimistic-locking]
+teaches: [control-plane, leader-election, optimistic-locking, consensus]
 store: kubernetes
 workload: {clients: 9, rate: 45/s, keys: 16, reads: 50%, swaps: 10%, deadline: 1s}
 timeline:

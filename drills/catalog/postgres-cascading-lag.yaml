@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Readers of a PostgreSQL standby that lags
 believes: A standby that streams well can still return stale data; a client that reads there may miss its own write to the primary.
-teaches: [replication-lag, read-your-writes, monotonic-reads]
+teaches: [replication-lag, read-your-writes, monotonic-reads, replication, eventual-consistency]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 20%, local-reads: 40%, deadline: 1s} # each client has a server of its own to read at
 timeline:

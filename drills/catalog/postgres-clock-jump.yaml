@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The PostgreSQL primary's clock jumps
 believes: PostgreSQL orders its writes by the log and not by the clock; a wrong clock loses none of them, but their timestamps are wrong.
-teaches: [clocks, replication, commit-timestamps]
+teaches: [clocks, replication, commit-timestamps, distributed-time]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: PostgreSQL durability at each commit level
 believes: From remote-write on, a failover loses no acknowledged write; lower levels can lose writes, and higher levels add latency.
-teaches: [durability, synchronous-replication, rpo]
+teaches: [durability, synchronous-replication, rpo, replication, cap-and-pacelc]
 store: postgres
 workload: {kind: insert, clients: 8, rate: 200/s, keys: 16, reads: 20%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: A PostgreSQL standby is rebuilt after data loss
 believes: A standby that lost its data is rebuilt from the primary under load; writes continue, and none is lost.
-teaches: [base-backup, replication-slots, redundancy]
+teaches: [base-backup, replication-slots, redundancy, replication]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The synchronous standby is 50 ms away
 believes: With synchronous replication a write takes one round trip to the standby longer, and a delay of 50 ms stops and loses no write.
-teaches: [synchronous-replication, latency, durability]
+teaches: [synchronous-replication, latency, durability, replication, cap-and-pacelc]
 store: postgres
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The synchronous standby is lost, and commits wait
 believes: With synchronous replication a lost standby stops the commits; a cancelled wait commits on the primary alone, with a warning.
-teaches: [synchronous-replication, durability, availability]
+teaches: [synchronous-replication, durability, availability, replication, cap-and-pacelc, delivery-semantics, idempotency]
 store: postgres
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: An old PostgreSQL primary resumes after failover
 believes: A suspended primary accepts writes again when it resumes after a failover; PostgreSQL itself does not fence it.
-teaches: [gray-failure, fencing, split-brain]
+teaches: [gray-failure, fencing, split-brain, replication]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:
