@@ -1,5 +1,10 @@
 package muster.engine.report;
 
+import java.util.function.Supplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import muster.engine.command.ForeignText;
+import muster.engine.check.CheckFigures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,8 +107,37 @@ public final class Reporter {
         };
     }
 
+    /** A defect in one check must not cost the report of a fault that was injected already. */
     private static Findings.CheckResult judged(Check check, Evidence evidence) {
-        Verdict verdict = check.evaluate(evidence);
+        String allows = attempt(() -> allows(check, evidence), failure -> "unknown: " + failure);
+        Verdict verdict = attempt(
+                () -> check.evaluate(evidence),
+                failure -> new Verdict.Undecided("not evaluated", "The check failed: %s.".formatted(failure)));
+        return attempt(
+                () -> result(check, verdict, allows, check.counts(evidence).orElse(null)),
+                failure -> result(check, withoutFigures(verdict, failure), allows, null));
+    }
+
+    /** A violation that was found stays one. */
+    private static Verdict withoutFigures(Verdict verdict, String failure) {
+        String why = "%s Its figures failed: %s.".formatted(verdict.why(), failure);
+        return verdict instanceof Verdict.Broken broken
+                ? new Verdict.Broken(broken.measured(), why, broken.witness())
+                : new Verdict.Undecided(verdict.measured(), why);
+    }
+
+    private static <T> T attempt(Supplier<T> work, Function<String, T> onFailure) {
+        try {
+            return work.get();
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            return onFailure.apply(ForeignText.line(e.toString()));
+        } catch (OutOfMemoryError e) {
+            return onFailure.apply("out of memory; repeat it with MUSTER_JAVA_OPTIONS=-Xmx4g muster report");
+        }
+    }
+
+    private static Findings.CheckResult result(
+            Check check, Verdict verdict, String allows, @Nullable CheckFigures counts) {
         List<String> witness = switch (verdict) {
             case Verdict.Holds holds -> List.of();
             case Verdict.Broken broken -> broken.witness();
@@ -113,10 +147,10 @@ public final class Reporter {
                 check.id(),
                 verdict.id(),
                 verdict.measured(),
-                allows(check, evidence),
+allows,
                 verdict.why(),
                 witness,
-                check.counts(evidence).orElse(null));
+counts);
     }
 
     /** Describes what a check allows in this run. A predicted limit is given as its actual duration. */

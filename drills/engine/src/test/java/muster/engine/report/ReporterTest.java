@@ -66,6 +66,19 @@ class ReporterTest {
     }
 
     @Test
+    void checkThatThrows_isUndecidedAndCostsNoOther() {
+        // This limit has more nanoseconds than a long.
+        Check throwing = new WriteGap(new muster.engine.check.DurationLimit.Fixed(Duration.ofSeconds(Long.MAX_VALUE)));
+        Drill drill = drill(List.of(new Step.Steady(Duration.ofSeconds(5))), List.of(throwing, new LostWrites(0)));
+
+        Findings findings = Reporter.report(drill, whole(outage()).build()).findings();
+
+        assertThat(findings.verdicts()).map(Findings.CheckResult::verdict).containsExactly("undecided", "holds");
+        assertThat(findings.verdicts().getFirst().why()).contains("ArithmeticException");
+        assertThat(findings.sentence()).endsWith("Undecided: write-gap.");
+    }
+
+    @Test
     void latencies_countFromTheFirstStep() {
         Findings findings = findings(whole(EvidenceBuilder.members(3)
                         .acked("m1", 0, 900)
