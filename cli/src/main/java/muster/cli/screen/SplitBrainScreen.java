@@ -193,6 +193,16 @@ public final class SplitBrainScreen {
                         .forEach(each -> screen.append(Paragraph.labelled("    ", COLUMN, each.sentence()))
                                 .append('\n'));
             }
+            if (salvage.conflicts() > 0) {
+                line(
+                        screen,
+                        "held",
+                        "%d of the saved rows would overwrite a row of %s, or may mean something else there; conflicts.sql has each with its reason"
+                                .formatted(salvage.conflicts(), salvage.winner()));
+            }
+            if (salvage.rows() > salvage.conflicts()) {
+                line(screen, "limits", SalvageReport.LIMITS);
+            }
             if (salvage.rows() > 0) {
                 line(
                         screen,
@@ -203,7 +213,7 @@ public final class SplitBrainScreen {
                                         salvage.winner(),
                                         salvage.conflicts() == 0
                                                 ? ""
-                                                : ", and conflicts.sql overwrites the others, one statement per row"));
+                                                : ", and conflicts.sql has the others, one statement per row"));
             }
         }
         return screen.toString();

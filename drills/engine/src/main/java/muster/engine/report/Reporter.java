@@ -1,18 +1,16 @@
 package muster.engine.report;
 
-import java.util.function.Supplier;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import muster.engine.command.ForeignText;
-import muster.engine.check.CheckFigures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import muster.engine.check.Check;
+import muster.engine.check.CheckFigures;
 import muster.engine.check.DurationLimit;
 import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
@@ -21,12 +19,14 @@ import muster.engine.check.SecondaryLostWrites;
 import muster.engine.check.Verdict;
 import muster.engine.check.WriteAccounting;
 import muster.engine.check.WriteGap;
+import muster.engine.command.ForeignText;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.OperationList;
 import muster.engine.history.StatusSample;
+import org.jspecify.annotations.Nullable;
 
 /** Analyzes the evidence of a run. This is a pure function: the same evidence always gives the same report, on any machine. */
 public final class Reporter {
@@ -144,13 +144,7 @@ public final class Reporter {
             case Verdict.Undecided undecided -> List.of();
         };
         return new Findings.CheckResult(
-                check.id(),
-                verdict.id(),
-                verdict.measured(),
-allows,
-                verdict.why(),
-                witness,
-counts);
+                check.id(), verdict.id(), verdict.measured(), allows, verdict.why(), witness, counts);
     }
 
     /** Describes what a check allows in this run. A predicted limit is given as its actual duration. */

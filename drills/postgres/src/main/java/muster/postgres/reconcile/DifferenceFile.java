@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import muster.postgres.wal.Commit;
+import muster.postgres.wal.RowWriters;
 import org.jspecify.annotations.Nullable;
 
 /** A temporary file with the differing rows of one table, so that a large table is compared only once. */
@@ -45,6 +46,8 @@ final class DifferenceFile implements AutoCloseable {
             out.writeLong(deletion.lsn());
             instant(deletion.at());
         }
+        out.writeLong(difference.writers().last());
+        out.writeLong(difference.writers().earlier());
     }
 
     private void texts(List<? extends @Nullable String> texts) throws IOException {
@@ -117,7 +120,8 @@ final class DifferenceFile implements AutoCloseable {
                         version(in),
                         version(in),
                         in.readBoolean(),
-                        in.readBoolean() ? new Commit(in.readLong(), in.readLong(), instant(in)) : null));
+                        in.readBoolean() ? new Commit(in.readLong(), in.readLong(), instant(in)) : null,
+                        new RowWriters(in.readLong(), in.readLong())));
             }
             watcher.read(all, all);
         }

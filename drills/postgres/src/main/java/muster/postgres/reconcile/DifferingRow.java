@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 record DifferingRow(ComparedTable table, RowDifference difference) {
 
     private static final Pattern NUMBER = Pattern.compile("^(numeric|double precision|real)");
+    private static final Pattern AMOUNT =
+            Pattern.compile("^(smallint|integer|bigint|numeric|double precision|real|money)");
     private static final Pattern AMBIGUOUS =
             Pattern.compile("numeric|double precision|real|numrange|interval|citext|with time zone\\[|^character\\(");
 
@@ -38,6 +40,12 @@ record DifferingRow(ComparedTable table, RowDifference difference) {
                             : !Objects.equals(
                                     here.values().get(index), there.values().get(index));
                 });
+    }
+
+    /** True if the versions differ in a column that holds a number. */
+    boolean changesNumber() {
+        return table.columns().stream()
+                .anyMatch(column -> AMOUNT.matcher(column.type()).find() && changes(List.of(column.name())));
     }
 
     /** True if the constraint forbids exactly the rows with the same values as texts. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import muster.postgres.disk.DiskTable;
 import muster.postgres.reconcile.WinnerConstraints.ForeignKey;
@@ -31,6 +30,7 @@ final class IndirectConflicts implements AutoCloseable {
 
     private final WinnerConstraints constraints;
     private final ForeignKeyGraph references;
+    private final RowDependencies dependencies;
 
     /** Unique values that the winner's rows have, or that it has until a later statement. */
     private final DiskTable taken = new DiskTable(0);
@@ -59,43 +59,51 @@ final class IndirectConflicts implements AutoCloseable {
     private final Set<String> lost = new LinkedHashSet<>();
 
     /** Candidates that are checked together. */
-    private final List<Candidate> batch = new ArrayList<>();
+    private final List<Pending> batch = new ArrayList<>();
 
-    private IndirectConflicts(WinnerConstraints constraints, ForeignKeyGraph references) {
+    private IndirectConflicts(WinnerConstraints constraints, ForeignKeyGraph references, RowDependencies dependencies) {
         this.constraints = constraints;
         this.references = references;
+        this.dependencies = dependencies;
     }
 
     /**
      * Compares all tables of one database.
      *
      * @param folder see {@link SplitBrainSurvey#compareOnce}
+     * @param unsaved what the salvage lacks
      */
-    static IndirectConflicts of(SplitBrainSurvey survey, String database, Path folder) throws IOException {
-        IndirectConflicts rows = new IndirectConflicts(survey.constraints(database), survey.references(database));
+    static IndirectConflicts of(SplitBrainSurvey survey, String database, Path folder, List<Unsalvageable> unsaved)
+            throws IOException {
+        IndirectConflicts rows = new IndirectConflicts(
+                survey.constraints(database), survey.references(database), new RowDependencies(survey, database));
         boolean complete = false;
         try {
-            for (ComparedTable table : survey.tables(database)) {
+            List<ComparedTable> tables = survey.tables(database);
+            for (ComparedTable table : tables) {
                 survey.compareOnce(table, folder, difference -> rows.note(table, difference));
             }
             survey.readUncomparedReferrers(database, rows::refer);
-            Set<String> ordered = new HashSet<>();
-            for (ComparedTable table :
-                    rows.references.order(survey.tables(database)).reversed()) {
-                if (rows.constraints.referrers(table).stream().allMatch(key -> ordered.contains(key.table()))) {
-                    rows.afterReferrers.add(table.quoted());
-                }
-                survey.compareOnce(table, folder, difference -> rows.noteRemaining(table, difference));
-                ordered.add(table.quoted());
+            survey.markUnsaved(
+                    database,
+                    rows.dependencies,
+                    Stream.concat(unsaved.stream(), survey.unreadTables(database).stream())
+                            .toList());
+            for (ComparedTable table : tables) {
+                survey.compareOnce(table, folder, difference -> rows.noteWrite(table, difference));
             }
-            List<ComparedTable> related =
-                    survey.tables(database).stream().filter(rows::isRelated).toList();
-            // Each contested row can make others contested.
+            for (ComparedTable table : tables) {
+                survey.compareOnce(table, folder, difference -> rows.markKept(table, difference));
+            }
+            // Each contested row can make others contested, and a contested deletion frees no value.
             long known = -1;
             while (known != rows.effects()) {
                 known = rows.effects();
-                for (ComparedTable table : related) {
-                    survey.compareOnce(table, folder, difference -> rows.keepContested(table, difference));
+                rows.findRemaining(survey, tables, folder);
+                for (ComparedTable table : tables) {
+                    if (rows.lost.contains(table.quoted())) {
+                        survey.compareOnce(table, folder, difference -> rows.keepContested(table, difference));
+                    }
                 }
                 rows.checkBatch();
             }
@@ -108,8 +116,36 @@ final class IndirectConflicts implements AutoCloseable {
         }
     }
 
+    private void findRemaining(SplitBrainSurvey survey, List<ComparedTable> tables, Path folder) throws IOException {
+        Set<String> ordered = new HashSet<>();
+        for (ComparedTable table : references.order(tables).reversed()) {
+            if (constraints.referrers(table).stream().allMatch(key -> ordered.contains(key.table()))) {
+                afterReferrers.add(table.quoted());
+            }
+            survey.compareOnce(table, folder, difference -> noteRemaining(table, difference));
+            ordered.add(table.quoted());
+        }
+    }
+
+    private void noteWrite(ComparedTable table, RowDifference difference) {
+        dependencies.note(new DifferingRow(table, difference));
+    }
+
+    private void markKept(ComparedTable table, RowDifference difference) {
+        if (!isCandidate(difference)) {
+            Arrays.stream(dependencies.effects(new DifferingRow(table, difference)))
+                    .forEach(mark -> dependencies.mark(mark, table.title()));
+        }
+    }
+
+    /** Returns the transactions of a row that must arrive whole. */
+    long[] wholeTransactions(RowDifference difference) {
+        return dependencies.wholeTransactions(difference);
+    }
+
     @Override
     public void close() {
+        dependencies.close();
         Stream.of(taken, missing, referenced, referencedNow, referencedLater, removed)
                 .forEach(DiskTable::close);
     }
@@ -125,7 +161,7 @@ final class IndirectConflicts implements AutoCloseable {
         if (discarded) {
             lost.add(table.quoted());
         }
-        Candidate candidate = new Candidate(row);
+        SalvageCandidate candidate = new SalvageCandidate(row, constraints);
         add(referencedNow, candidate.frees);
         if (isCandidate(difference)) {
             add(removed, candidate.removes);
@@ -140,13 +176,13 @@ final class IndirectConflicts implements AutoCloseable {
             return;
         }
         DifferingRow row = new DifferingRow(table, difference);
-        add(referencedLater, new Candidate(row).frees);
-        for (Unique unique : unique(table)) {
+        add(referencedLater, new SalvageCandidate(row, constraints).frees);
+        for (Unique unique : SalvageCandidate.unique(table, constraints)) {
             // The old value of a row that the loser changed is free only after its statement.
             if (row.changes(unique.columns())) {
-                uncertain.add(hash(table.quoted(), unique.columns(), List.of()));
+                uncertain.add(ValueHash.of(table.quoted(), unique.columns(), List.of()));
                 row.there(unique.columns())
-                        .ifPresent(values -> taken.put(hash(table.quoted(), unique.columns(), values)));
+                        .ifPresent(values -> taken.put(ValueHash.of(table.quoted(), unique.columns(), values)));
             }
         }
     }
@@ -157,10 +193,12 @@ final class IndirectConflicts implements AutoCloseable {
      */
     boolean isDeletedFirst(ComparedTable table, RowDifference difference) {
         DifferingRow row = new DifferingRow(table, difference);
-        if (difference.change() != RowChange.DELETED_HERE || fixedReason(row).isPresent()) {
+        if (difference.change() != RowChange.DELETED_HERE
+                || fixedReason(row).isPresent()
+                || dependencies.reason(row).isPresent()) {
             return false;
         }
-        Candidate candidate = new Candidate(row);
+        SalvageCandidate candidate = new SalvageCandidate(row, constraints);
         boolean ordered = afterReferrers.contains(table.quoted()) && !candidate.early;
         return !any(ordered ? referencedLater : referencedNow, candidate.removes);
     }
@@ -172,7 +210,7 @@ final class IndirectConflicts implements AutoCloseable {
 
     /** Remembers a reference that the winner keeps. */
     private void refer(ForeignKey key, List<String> values) {
-        long hash = hash(key.parent(), key.parentColumns(), values);
+        long hash = ValueHash.of(key.parent(), key.parentColumns(), values);
         // There can be many more references than candidates.
         if (removed.contains(hash)) {
             referenced.put(hash);
@@ -181,16 +219,34 @@ final class IndirectConflicts implements AutoCloseable {
     }
 
     /** Remembers the effects on other rows if the winner's version remains. */
-    private void keep(Candidate candidate) {
+    private void keep(SalvageCandidate candidate) {
         add(missing, candidate.gives);
         add(referenced, candidate.frees);
     }
 
-    /** True if contested rows of a table can make other rows contested. */
-    private boolean isRelated(ComparedTable table) {
-        return lost.contains(table.quoted())
-                && !(constraints.references(table).isEmpty()
-                        && constraints.referrers(table).isEmpty());
+    /** Remembers all effects of a row whose version on the winner remains. */
+    private void keep(Pending row) {
+        row.kept = true;
+        keep(row.candidate);
+        Arrays.stream(row.effects).forEach(mark -> dependencies.mark(mark, row.table.title()));
+    }
+
+    /** A row with the marks of {@link RowDependencies} that hold it back, and those that it leaves then. */
+    private static final class Pending {
+        final ComparedTable table;
+        final SalvageCandidate candidate;
+        final long[] conditions;
+        final long[] effects;
+        boolean kept;
+
+        Pending(DifferingRow row, WinnerConstraints constraints, RowDependencies dependencies) {
+            table = row.table();
+            candidate = new SalvageCandidate(row, constraints);
+            conditions = dependencies.conditions(row).stream()
+                    .mapToLong(RowDependencies.Condition::mark)
+                    .toArray();
+            effects = dependencies.effects(row);
+        }
     }
 
     private void keepContested(ComparedTable table, RowDifference difference) {
@@ -198,12 +254,12 @@ final class IndirectConflicts implements AutoCloseable {
             return;
         }
         DifferingRow row = new DifferingRow(table, difference);
-        Candidate candidate = new Candidate(row);
+        Pending pending = new Pending(row, constraints, dependencies);
         if (fixedReason(row).isPresent()) {
-            keep(candidate);
+            keep(pending);
             return;
         }
-        batch.add(candidate);
+        batch.add(pending);
         if (batch.size() == BATCH) {
             checkBatch();
         }
@@ -211,100 +267,35 @@ final class IndirectConflicts implements AutoCloseable {
 
     /** Keeps the contested rows of the batch, and those that depend on them, whatever their order. */
     private void checkBatch() {
-        Map<Long, List<Candidate>> dependents = new HashMap<>();
-        for (Candidate each : batch) {
-            LongStream.concat(Arrays.stream(each.needs), Arrays.stream(each.removes))
+        Map<Long, List<Pending>> dependents = new HashMap<>();
+        for (Pending each : batch) {
+            Stream.of(each.candidate.needs, each.candidate.removes, each.conditions)
+                    .flatMapToLong(Arrays::stream)
                     .forEach(value -> dependents
                             .computeIfAbsent(value, _ -> new ArrayList<>())
                             .add(each));
         }
-        Deque<Candidate> unchecked = new ArrayDeque<>(batch);
+        Deque<Pending> unchecked = new ArrayDeque<>(batch);
         batch.clear();
         while (!unchecked.isEmpty()) {
-            Candidate candidate = unchecked.remove();
-            if (reason(candidate).isPresent()) {
-                LongStream.concat(
-                                Arrays.stream(candidate.gives).filter(value -> !missing.contains(value)),
-                                Arrays.stream(candidate.frees).filter(value -> !referenced.contains(value)))
+            Pending row = unchecked.remove();
+            if (!row.kept
+                    && (reason(row.candidate).isPresent()
+                            || Arrays.stream(row.conditions).anyMatch(dependencies::isMarked))) {
+                Stream.of(
+                                Arrays.stream(row.candidate.gives).filter(value -> !missing.contains(value)),
+                                Arrays.stream(row.candidate.frees).filter(value -> !referenced.contains(value)),
+                                Arrays.stream(row.effects).filter(mark -> !dependencies.isMarked(mark)))
+                        .flatMapToLong(values -> values)
                         .forEach(value -> unchecked.addAll(dependents.getOrDefault(value, List.of())));
-                keep(candidate);
+                keep(row);
             }
         }
     }
 
     /** Returns how many values are known that can make a row contested because another one is. */
     private long effects() {
-        return missing.size() + referenced.size();
-    }
-
-    /** Returns the constraints that rows with different keys can violate together. */
-    private List<Unique> unique(ComparedTable table) {
-        return constraints.unique(table).stream()
-                .filter(unique -> !unique.primary() || !table.key().stream().allMatch(DifferingRow::hasOneText))
-                .toList();
-    }
-
-    /** A differing row by the hashes of its values. If it is not written to the winner, rows that depend on it are contested, too. */
-    private final class Candidate {
-
-        /** True if its statement precedes others that end references to it. */
-        private final boolean early;
-
-        /** Values that must be free. */
-        private final long[] unique;
-
-        /** Constraints that must not be {@link IndirectConflicts#uncertain}. */
-        private final long[] uncertain;
-
-        /** Referenced values that must exist. */
-        private final long[] needs;
-
-        /** Referenced values to which the row no longer refers. */
-        private final long[] frees;
-
-        /** Referenced values that disappear. */
-        private final long[] removes;
-
-        /** Referenced values that appear. */
-        private final long[] gives;
-
-        Candidate(DifferingRow row) {
-            ComparedTable table = row.table();
-            boolean written = row.difference().here() != null;
-            List<Unique> changed = unique(table).stream()
-                    .filter(each -> written && row.changes(each.columns()))
-                    .toList();
-            unique = hashes(changed.stream()
-                    .filter(row::isExact)
-                    .flatMap(each -> row.here(each.columns()).stream()
-                            .map(values -> hash(table.quoted(), each.columns(), values))));
-            uncertain = hashes(changed.stream()
-                    .filter(each -> !row.isExact(each))
-                    .map(each -> hash(table.quoted(), each.columns(), List.of())));
-            // If these columns did not change, the winner's row already refers to the same row.
-            List<ForeignKey> references = constraints.references(table).stream()
-                    .filter(key -> row.changes(key.columns()))
-                    .toList();
-            needs = hashes(references.stream().flatMap(key -> referred(key, row.here(key.columns()))));
-            frees = hashes(references.stream().flatMap(key -> referred(key, row.there(key.columns()))));
-            List<ForeignKey> referrers = constraints.referrers(table).stream()
-                    .filter(key -> row.difference().keyReused()
-                            || !row.here(key.parentColumns()).equals(row.there(key.parentColumns())))
-                    .toList();
-            removes = hashes(referrers.stream().flatMap(key -> referred(key, row.there(key.parentColumns()))));
-            gives = hashes(referrers.stream().flatMap(key -> referred(key, row.here(key.parentColumns()))));
-            early = written
-                    ? !Arrays.equals(removes, gives)
-                    : referrers.stream().anyMatch(key -> key.restricts() && constraints.isCyclic(key.table()));
-        }
-
-        private static Stream<Long> referred(ForeignKey key, Optional<List<String>> values) {
-            return values.stream().map(each -> hash(key.parent(), key.parentColumns(), each));
-        }
-
-        private static long[] hashes(Stream<Long> hashes) {
-            return hashes.mapToLong(Long::longValue).toArray();
-        }
+        return missing.size() + referenced.size() + referencedLater.size() + dependencies.size();
     }
 
     /** Returns why a row cannot simply be written to the winner; empty if it can. */
@@ -313,11 +304,13 @@ final class IndirectConflicts implements AutoCloseable {
             return Optional.of(difference.conflict());
         }
         DifferingRow row = new DifferingRow(table, difference);
-        return fixedReason(row).or(() -> reason(new Candidate(row)));
+        return fixedReason(row)
+                .or(() -> reason(new SalvageCandidate(row, constraints)))
+                .or(() -> dependencies.reason(row));
     }
 
     /** Returns a reason that depends on other rows. */
-    private Optional<String> reason(Candidate candidate) {
+    private Optional<String> reason(SalvageCandidate candidate) {
         if (any(taken, candidate.unique)) {
             return Optional.of("another row on the winner has one of its unique values");
         }
@@ -355,7 +348,7 @@ final class IndirectConflicts implements AutoCloseable {
         return Optional.empty();
     }
 
-    private boolean isHeld(Candidate candidate) {
+    private boolean isHeld(SalvageCandidate candidate) {
         return any(candidate.early ? referencedNow : referenced, candidate.removes);
     }
 
@@ -365,17 +358,5 @@ final class IndirectConflicts implements AutoCloseable {
 
     private static void add(DiskTable known, long[] hashes) {
         Arrays.stream(hashes).forEach(known::put);
-    }
-
-    /** Computes the 64-bit hash FNV-1a (Fowler, Noll, Vo) of a table, its columns and their values. It is never 0, which {@link DiskTable} excludes. */
-    private static long hash(String table, List<String> columns, List<String> values) {
-        long hash = 0xcbf29ce484222325L;
-        for (String text : List.of(table, String.join("\0", columns), String.join("\0", values))) {
-            for (int i = 0; i < text.length(); i++) {
-                hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
-            }
-            hash = (hash ^ 0xffff) * 0x100000001b3L;
-        }
-        return hash == 0 ? 1 : hash;
     }
 }

@@ -2,6 +2,7 @@ package muster.postgres.reconcile;
 
 import java.util.List;
 import muster.postgres.wal.Commit;
+import muster.postgres.wal.RowWriters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyReused true if both servers have a row with this key, and at least one assigned the key after the fork:
  *     these are two rows, not two versions of one
  * @param deletion the transaction that deleted the row on the first server; null if there is none, or if the WAL does not show it
+ * @param writers the transactions that wrote or deleted the row on the first server after the fork
  */
 public record RowDifference(
         String database,
@@ -25,7 +27,8 @@ public record RowDifference(
         @Nullable RowVersion here,
         @Nullable RowVersion there,
         boolean keyReused,
-        @Nullable Commit deletion) {
+        @Nullable Commit deletion,
+        RowWriters writers) {
 
     public RowDifference {
         key = List.copyOf(key);

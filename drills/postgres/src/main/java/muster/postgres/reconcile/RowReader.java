@@ -18,6 +18,7 @@ import muster.postgres.error.PostgresError;
 import muster.postgres.wal.Commit;
 import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.RowOrigin;
+import muster.postgres.wal.RowWriters;
 import muster.postgres.wal.Tuple;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +54,9 @@ final class RowReader {
      * @param version the row's current version
      * @param origin the origin of a version that was written after the fork; null if it is older, or if the WAL does not show it
      * @param place the physical position of the row
+     * @param writers the transactions that wrote it after the fork
      */
-    record Row(RowVersion version, @Nullable RowOrigin origin, Tuple place) {
+    record Row(RowVersion version, @Nullable RowOrigin origin, Tuple place, RowWriters writers) {
         /** Returns the position of the row's version at the fork, if there was one. */
         Tuple base() {
             return origin instanceof RowOrigin.Existed existed ? existed.base() : place;
@@ -165,6 +167,11 @@ final class RowReader {
         return diverged == null ? Optional.empty() : diverged.deletion(base);
     }
 
+    /** Returns the transactions that deleted a row on this server or changed its key, by the position of its version at the fork. */
+    RowWriters removers(Tuple base) {
+        return diverged == null ? RowWriters.NONE : diverged.removers(base);
+    }
+
     /**
      * True if this server still has a row of the fork under the key that it had there. False if that is unknown, because the server updated the
      * row, or truncated or rewrote the table.
@@ -183,14 +190,14 @@ final class RowReader {
         }
         Instant tracked = stamped == null ? null : stamped.toInstant();
         if (diverged == null) {
-            return new Row(new RowVersion(values, xmin, tracked, null), null, place);
+            return new Row(new RowVersion(values, xmin, tracked, null), null, place, RowWriters.NONE);
         }
         Optional<Commit> commit = diverged.commit(xmin);
         if (commit.isEmpty()) {
-            return new Row(new RowVersion(values, xmin, tracked, false), null, place);
+            return new Row(new RowVersion(values, xmin, tracked, false), null, place, RowWriters.NONE);
         }
         RowVersion version =
                 new RowVersion(values, commit.get().xid(), commit.get().at(), true);
-        return new Row(version, diverged.origin(place, xmin), place);
+        return new Row(version, diverged.origin(place, xmin), place, diverged.writers(place, xmin));
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param winner the server that it was compared with
  * @param seenTo the LSN up to which the loser's commits are included
  * @param rows the number of rows that a rewind discards or reverts; each is in a CSV file and has a statement in a SQL file
- * @param conflicts the number of these rows that the winner also changed
+ * @param conflicts the number of these rows that are held back, because the winner also changed them or they may mean something else there
  * @param acknowledged the number of these rows that were acknowledged to a client; 0 if no run's history was read
  * @param files all files except the manifest
  * @param unsalvaged changes that are committed or prepared on the loser, according to its WAL, but are not in these files; null in a file
@@ -28,6 +28,11 @@ public record SalvageReport(
         @JsonProperty("told") long acknowledged,
         List<SavedFile> files,
         @Nullable List<Unsalvageable> unsalvaged) {
+
+    /** What a salvage cannot know about the meaning of a row. */
+    public static final String LIMITS =
+            "Muster cannot see ids inside JSON or text, references in columns that do not look like one, or what a transaction only read."
+                    + " It judges the rows of a bulk write to one table one by one.";
 
     public SalvageReport {
         files = List.copyOf(files);

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,7 +119,7 @@ final class SalvageTrial {
             if (whole.exit() == 0) {
                 return check(database, place);
             }
-            Map<Integer, String> errors = errors(
+            NavigableMap<Integer, String> errors = errors(
                     server.run(database, send(place.resolve(SALVAGE), true)).errors());
             long before = moved;
             move(place, errors);
@@ -145,8 +145,8 @@ final class SalvageTrial {
     }
 
     /** Returns the errors by the line of the file. */
-    private static Map<Integer, String> errors(String text) {
-        Map<Integer, String> errors = new TreeMap<>();
+    private static NavigableMap<Integer, String> errors(String text) {
+        NavigableMap<Integer, String> errors = new TreeMap<>();
         for (String line : text.split("\n", -1)) {
             Matcher matcher = ERROR.matcher(line);
             if (matcher.matches()) {
@@ -157,17 +157,18 @@ final class SalvageTrial {
     }
 
     /**
-     * Moves the rows with an error. All files are written before the first one is replaced, because the disk may be full. conflicts.sql is
+     * Moves the rows with an error, and the rest of their transactions. All files are written before the first one is replaced, because the disk may be full. conflicts.sql is
      * replaced first, so that a crash leaves no row out.
      */
-    private void move(Path place, Map<Integer, String> errors) throws IOException {
+    private void move(Path place, NavigableMap<Integer, String> errors) throws IOException {
+        RefusedRows refused = RefusedRows.of(place.resolve(SALVAGE), errors);
         StringBuilder impossible = new StringBuilder();
         // The checks are in the order of the rows.
         Set<Integer> places = new HashSet<>();
         Counter row = new Counter();
         read(place.resolve(SALVAGE), part -> {
             int number = part.row() ? row.next() : 0;
-            errorIn(part, errors).ifPresent(error -> {
+            refused.reason(part).ifPresent(error -> {
                 impossible.append("\n%s\n%s".formatted(SqlText.comment(error), part.text()));
                 places.add(number);
             });
@@ -187,7 +188,7 @@ final class SalvageTrial {
                 place,
                 SALVAGE,
                 part -> Optional.of(part.text())
-                        .filter(_ -> errorIn(part, errors).isEmpty()));
+                        .filter(_ -> refused.reason(part).isEmpty()));
         for (String name : List.of(CONFLICTS, CHECK, SALVAGE)) {
             replace(place, name);
         }
@@ -209,15 +210,6 @@ final class SalvageTrial {
                 part = script.next();
             }
         }
-    }
-
-    private static Optional<String> errorIn(SalvageScript.Part part, Map<Integer, String> errors) {
-        return !part.row()
-                ? Optional.empty()
-                : errors.entrySet().stream()
-                        .filter(error -> error.getKey() >= part.first() && error.getKey() <= part.last())
-                        .map(Map.Entry::getValue)
-                        .findFirst();
     }
 
     private static void ready(Path place) throws IOException {

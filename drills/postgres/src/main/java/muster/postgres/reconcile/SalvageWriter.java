@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes every row to disk that a rewind of the losing server would discard. For each database, {@code salvage.sql} has the rows that the
- * winner did not change, and {@code conflicts.sql} has statements that overwrite changes of the winner. There is also a CSV file for each
- * table.
+ * winner did not change and that mean the same there, and {@code conflicts.sql} has the others. There is also a CSV file for each table.
  */
 final class SalvageWriter {
 
@@ -59,7 +58,7 @@ final class SalvageWriter {
         Path compared = Files.createDirectory(part.resolve(COMPARED));
         for (String database : survey.databases()) {
             survey.enter(database);
-            try (IndirectConflicts contested = IndirectConflicts.of(survey, database, compared)) {
+            try (IndirectConflicts contested = IndirectConflicts.of(survey, database, compared, lost)) {
                 saveDatabase(database, contested, part, compared);
             }
         }
@@ -109,9 +108,14 @@ final class SalvageWriter {
             check.line("\\pset tuples_only on");
             check.line(ServerConnector.SETTINGS + " SET client_encoding = 'UTF8';");
             preface(safe, "Rows of %1$s that %2$s did not change", "salvage.sql", database);
-            preface(contested, "Rows of %1$s that %2$s changed too", "conflicts.sql", database);
-            contested.line(SqlText.comment("Each statement overwrites a row of %s. Review them one by one."
-                    .formatted(survey.there().name())));
+            preface(
+                    contested,
+                    "Rows of %1$s that %2$s changed too, or that may mean something else there,",
+                    "conflicts.sql",
+                    database);
+            contested.line(SqlText.comment(
+                    "A statement may overwrite a row of %s, or refer to a wrong one. Review them one by one."
+                            .formatted(survey.there().name())));
             frame.begin(safe);
             frame.begin(contested);
             safe.line(SalvageScript.ROWS);
@@ -172,6 +176,7 @@ final class SalvageWriter {
         words.add("Triggers do not fire for these rows. Tables with triggers are locked against writes until it ends.");
         words.add("Each row is written with the rights of its table's owner, and must still be as it was.");
         words.add("It cannot tell whether equal keys from the sequences of both servers are the same record.");
+        words.add(SalvageReport.LIMITS);
         List<Unsalvageable> missing = lost.stream()
                 .filter(each -> each.database().isEmpty() || each.database().equals(database))
                 .toList();
@@ -261,8 +266,7 @@ final class SalvageWriter {
                 if (difference.change() == RowChange.DELETED_HERE
                         && contestedRows.isDeletedFirst(table, difference) == first
                         && contestedRows.reason(table, difference).isEmpty()) {
-                    scripts.safe().row(procedures.call(table, sql.of(difference)));
-                    scripts.check().line(sql.check(difference));
+                    salvage(difference);
                 }
             });
         }
@@ -295,9 +299,14 @@ final class SalvageWriter {
             } else if (difference.here() == null) {
                 deletes = true;
             } else {
-                scripts.safe().row(procedures.call(table, sql.of(difference)));
-                scripts.check().line(sql.check(difference));
+                salvage(difference);
             }
+        }
+
+        private void salvage(RowDifference difference) throws IOException {
+            String statement = RefusedRows.label(contestedRows.wholeTransactions(difference), sql.of(difference));
+            scripts.safe().row(procedures.call(table, statement));
+            scripts.check().line(sql.check(difference));
         }
 
         private Map<String, @Nullable String> named(RowVersion version) {

@@ -107,6 +107,16 @@ final class SplitBrainSurvey implements AutoCloseable {
         }
     }
 
+    /** Marks what depends on changes that are not compared row by row. */
+    void markUnsaved(String database, RowDependencies dependencies, List<Unsalvageable> lost) {
+        try {
+            dependencies.markUnsaved(this, database, lost);
+        } catch (SQLException e) {
+            throw new ClusterException(
+                    PostgresError.TABLES_NOT_COMPARED.with(database, PostgresOutcomes.describe(e)), e);
+        }
+    }
+
     /** Returns SQL for the second server that moves its sequences of one database past the values of the first server. */
     List<String> sequenceStatements(String database) {
         try {

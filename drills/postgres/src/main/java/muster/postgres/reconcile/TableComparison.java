@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import muster.postgres.reconcile.RowReader.Row;
-import muster.postgres.wal.Commit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,35 +92,36 @@ final class TableComparison {
             Row own = entry.getValue();
             Row other = theirs.remove(entry.getKey());
             if (other == null) {
-                reportDifference(
-                        entry.getKey(), RowDecision.oneSided(own, theirRows), own.version(), null, false, null);
+                report(entry.getKey(), RowDecision.oneSided(own, theirRows), own, null);
             } else {
-                boolean keyReused = RowDecision.isKeyReused(own, other);
-                RowDecision.twoSided(own, other)
-                        .ifPresent(change -> reportDifference(
-                                entry.getKey(), change, own.version(), other.version(), keyReused, null));
+                RowDecision.twoSided(own, other).ifPresent(change -> report(entry.getKey(), change, own, other));
             }
         }
         for (Map.Entry<List<String>, Row> entry : theirs.entrySet()) {
             Row other = entry.getValue();
-            reportDifference(
+            consumer.accept(new RowDifference(
+                    table.database(),
+                    table.title(),
                     entry.getKey(),
                     RowDecision.oneSided(other, ourRows).mirrored(),
                     null,
                     other.version(),
                     false,
-                    ourRows.deletion(other.base()).orElse(null));
+                    ourRows.deletion(other.base()).orElse(null),
+                    ourRows.removers(other.base())));
         }
     }
 
-    private void reportDifference(
-            List<String> key,
-            RowChange change,
-            @Nullable RowVersion own,
-            @Nullable RowVersion other,
-            boolean keyReused,
-            @Nullable Commit deletion) {
-        consumer.accept(
-                new RowDifference(table.database(), table.title(), key, change, own, other, keyReused, deletion));
+    private void report(List<String> key, RowChange change, Row own, @Nullable Row other) {
+        consumer.accept(new RowDifference(
+                table.database(),
+                table.title(),
+                key,
+                change,
+                own.version(),
+                other == null ? null : other.version(),
+                other != null && RowDecision.isKeyReused(own, other),
+                null,
+                own.writers()));
     }
 }

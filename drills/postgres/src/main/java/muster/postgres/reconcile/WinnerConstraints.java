@@ -93,6 +93,10 @@ final class WinnerConstraints {
             , r.rolname, c.relforcerowsecurity FROM pg_catalog.pg_class c
             JOIN pg_catalog.pg_roles r ON r.oid = c.relowner AND NOT r.rolsuper AND c.relkind IN ('r', 'p')""" + USER_OBJECTS;
 
+    private static final String ROOTS = "SELECT " + TABLE + """
+            , rn.nspname, r.relname FROM pg_catalog.pg_class r JOIN pg_catalog.pg_namespace rn ON rn.oid = r.relnamespace
+            JOIN pg_catalog.pg_class c ON c.relispartition AND r.oid = pg_catalog.pg_partition_root(c.oid)""" + USER_OBJECTS;
+
     private static final String EVENT_TRIGGERS =
             "SELECT evtname, evtenabled = 'A' FROM pg_catalog.pg_event_trigger WHERE evtenabled IN ('O', 'A')";
 
@@ -110,6 +114,7 @@ final class WinnerConstraints {
     private final Map<String, Set<String>> identities = new HashMap<>();
     private final Map<String, Set<String>> labels = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
+    private final Map<String, TableName> roots = new HashMap<>();
     private final Set<String> forced = new HashSet<>();
     private final List<Trigger> eventTriggers = new ArrayList<>();
 
@@ -194,6 +199,10 @@ final class WinnerConstraints {
                     statement,
                     EVENT_TRIGGERS,
                     row -> found.eventTriggers.add(new Trigger(quoted(row, 1), row.getBoolean(2))));
+            each(
+                    statement,
+                    ROOTS,
+                    row -> found.roots.put(table(row, 1), new TableName(row.getString(3), row.getString(4))));
             each(statement, LABELS, row -> found.labels.put(row.getString(1), Set.copyOf(texts(row.getArray(2)))));
         }
         return found;
@@ -225,6 +234,11 @@ final class WinnerConstraints {
 
     private static List<String> texts(@Nullable Array array) throws SQLException {
         return array == null ? List.of() : Arrays.asList((String[]) array.getArray());
+    }
+
+    /** Returns the partitioned table to which a table belongs, or the table itself. */
+    TableName root(ComparedTable table) {
+        return roots.getOrDefault(table.quoted(), new TableName(table.schema(), table.name()));
     }
 
     /** Returns the foreign keys of a table. */

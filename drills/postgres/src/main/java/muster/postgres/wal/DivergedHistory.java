@@ -107,9 +107,20 @@ public final class DivergedHistory implements AutoCloseable {
 
     /** Passes each file that a committed transaction changed to {@code taker}, in no particular order. */
     public void readChanges(ChangeConsumer consumer) {
+        readWrites((file, xid, _) -> consumer.take(file, xid));
+    }
+
+    /** Receives how many rows a committed transaction or subtransaction changed in a file. */
+    public interface WriteConsumer {
+        /** Takes the ID of the top-level transaction. */
+        void take(RelationFile file, long xid, long rows);
+    }
+
+    /** Like {@link #readChanges}, with the number of rows. */
+    public void readWrites(WriteConsumer consumer) {
         writers.keys()
                 .filter(key -> commits.contains(xid(key)))
-                .forEach(key -> consumer.take(file(key), commits.get(xid(key), 0)));
+                .forEach(key -> consumer.take(file(key), commits.get(xid(key), 0), writers.get(key, 0)));
     }
 
     /** Returns the IDs of the committed transactions in which an extension changed data in a format of its own. */
@@ -221,6 +232,24 @@ public final class DivergedHistory implements AutoCloseable {
     /** Returns the commit after the fork that deleted a row, by the position of the row's version at the fork; empty if there is none. */
     public Optional<Commit> deletion(Tuple base) {
         return commit(rows.deleter(base));
+    }
+
+    /** Returns the transactions that led to a row version that was written after the fork. */
+    public RowWriters writers(Tuple tuple, long xmin) {
+        return rows.writers(tuple, xmin);
+    }
+
+    /** Returns the transactions that deleted a row of the fork or changed its key, by the position of its version at the fork. */
+    public RowWriters removers(Tuple base) {
+        return deletion(base).isPresent() ? rows.deleters(base) : new RowWriters(rows.updater(base), 0);
+    }
+
+    /** Returns the IDs of the top-level transactions among a row's writers that were committed after the fork, the latest first. */
+    public LongStream transactions(RowWriters last) {
+        return Stream.iterate(last, each -> each.last() != 0, rows::before)
+                .mapToLong(RowWriters::last)
+                .filter(commits::contains)
+                .map(xid -> commits.get(xid, 0));
     }
 
     /** True if a row of the fork was updated after it, by the position of the row's version at the fork. */

@@ -19,14 +19,18 @@ final class RowHistory implements AutoCloseable {
     private final List<RelationFile> files = new ArrayList<>();
     private final Map<RelationFile, Integer> numbers = new HashMap<>();
 
-    /** For each version after the fork: the row's version at the fork, or {@link #NO_BASE}, and the transaction that wrote it. */
-    private final DiskTable versions = new DiskTable(2);
+    /** For each version after the fork: the row's version at the fork, or {@link #NO_BASE}, and its {@link RowWriters}. */
+    private final DiskTable versions = new DiskTable(3);
+
+    /** The {@link RowWriters} of each version that another transaction has updated or deleted, by a number from 1. */
+    private final DiskTable replaced = new DiskTable(2);
 
     /**
      * For each changed version of the fork: the last transaction that updated it, and the last one that deleted the row. An earlier one was rolled
-     * back, because nobody can change a row version again after the commit of its update or deletion.
+     * back, because nobody can change a row version again after the commit of its update or deletion. The third number stands for the writers
+     * before the deletion.
      */
-    private final DiskTable ends = new DiskTable(2);
+    private final DiskTable ends = new DiskTable(3);
 
     /** Returns a number for a file, which stands for it in this object. The first is 1. */
     int number(RelationFile file) {
@@ -47,24 +51,49 @@ final class RowHistory implements AutoCloseable {
     }
 
     void inserted(Tuple tuple, long xid) {
-        versions.put(add(tuple), NO_BASE, xid);
+        versions.put(add(tuple), NO_BASE, xid, 0);
     }
 
     void updated(Tuple from, Tuple to, long xid) {
         long old = add(from);
         long base = versions.contains(old) ? versions.get(old, 0) : old;
         if (base == old) {
-            ends.put(base, xid, ends.get(base, 1));
+            ends.put(base, xid, ends.get(base, 1), ends.get(base, 2));
         }
-        versions.put(add(to), base, xid);
+        versions.put(add(to), base, xid, earlier(old, xid));
     }
 
     void deleted(Tuple tuple, long xid) {
         long old = add(tuple);
         long base = versions.contains(old) ? versions.get(old, 0) : old;
         if (base != NO_BASE) {
-            ends.put(base, ends.get(base, 0), xid);
+            ends.put(base, ends.get(base, 0), xid, earlier(old, xid));
         }
+    }
+
+    /** Returns the number that stands for the writers of a version, without the transaction that replaces it. */
+    private long earlier(long version, long xid) {
+        if (!versions.contains(version) || versions.get(version, 1) == xid) {
+            return versions.get(version, 2);
+        }
+        replaced.put(replaced.size() + 1, versions.get(version, 1), versions.get(version, 2));
+        return replaced.size();
+    }
+
+    /** Returns the writers of a version that a transaction wrote after the fork. */
+    RowWriters writers(Tuple tuple, long xid) {
+        long version = pack(tuple);
+        return new RowWriters(xid, versions.get(version, 1) == xid ? versions.get(version, 2) : 0);
+    }
+
+    /** Returns the writers of a row of the fork that ended with its deletion. */
+    RowWriters deleters(Tuple base) {
+        return new RowWriters(deleter(base), ends.get(pack(base), 2));
+    }
+
+    /** Returns the writers without the last one. */
+    RowWriters before(RowWriters writers) {
+        return new RowWriters(replaced.get(writers.earlier(), 0), replaced.get(writers.earlier(), 1));
     }
 
     /** Returns the origin of a version that a transaction wrote after the fork. */
@@ -91,6 +120,7 @@ final class RowHistory implements AutoCloseable {
     public void close() {
         versions.close();
         ends.close();
+        replaced.close();
     }
 
     private long add(Tuple tuple) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import muster.postgres.wal.Commit;
+import muster.postgres.wal.RowWriters;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,8 @@ final class DifferenceFileTest {
 
     private static RowDifference difference(
             RowChange change, @Nullable RowVersion here, @Nullable RowVersion there, @Nullable Commit deletion) {
-        return new RowDifference("shop", "public.t", List.of("1", "é"), change, here, there, true, deletion);
+        return new RowDifference(
+                "shop", "public.t", List.of("1", "é"), change, here, there, true, deletion, new RowWriters(7, 3));
     }
 
     @Test

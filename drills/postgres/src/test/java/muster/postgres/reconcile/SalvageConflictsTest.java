@@ -38,7 +38,7 @@ class SalvageConflictsTest {
                             "ALTER TABLE secret OWNER TO tenant",
                             "ALTER TABLE secret ENABLE ROW LEVEL SECURITY",
                             "ALTER TABLE secret FORCE ROW LEVEL SECURITY",
-                            "CREATE TABLE journal (entry text)",
+                            "CREATE TABLE journal (entry text, id serial PRIMARY KEY)",
                             "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO journal VALUES (TG_OP); RETURN NEW; END'",
                             "CREATE TRIGGER noted AFTER INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION note()");
             pair.awaitStream();
@@ -99,15 +99,15 @@ class SalvageConflictsTest {
                         .as("a policy refuses no row, and applies again")
                         .containsExactly("t");
                 assertThat(pair.second().ask("SELECT entry FROM journal"))
-                        .as("triggers do not fire")
-                        .isEmpty();
+                        .as("triggers do not fire: this is the salvaged entry of the first job")
+                        .containsExactly("INSERT");
                 assertThat(pair.second().ask("INSERT INTO purchase (buyer) VALUES ('next') RETURNING id"))
                         .containsExactly("4");
                 assertThat(pair.second().ask("INSERT INTO job VALUES (9, 'new') RETURNING id"))
                         .containsExactly("9");
                 assertThat(pair.second().ask("SELECT entry FROM journal"))
                         .as("triggers fire again")
-                        .containsExactly("INSERT");
+                        .containsExactly("INSERT", "INSERT");
                 assertThat(Files.readString(folder.resolve("conflicts.sql")))
                         .contains(
                                 "bike of Ann 1",

@@ -25,6 +25,7 @@ class SalvageTrialTest {
                             "CREATE FUNCTION fits(v int) RETURNS boolean LANGUAGE sql AS 'SELECT v <= max(n) FROM public.most'",
                             "CREATE TABLE load (id int PRIMARY KEY, v int CHECK (fits(v)), words text)",
                             "CREATE TABLE part (id int PRIMARY KEY, load int REFERENCES load)",
+                            "CREATE TABLE bill (id int PRIMARY KEY)",
                             "INSERT INTO load VALUES (1, 1, 'both')");
             pair.awaitStream();
             pair.cut();
@@ -33,6 +34,7 @@ class SalvageTrialTest {
                     .sql(
                             "INSERT INTO load VALUES (2, 90, E'too\\nmuch'), (3, 5, E'a\\rb\\n$row$);\\nCOMMIT;')",
                             "INSERT INTO part VALUES (1, 2), (2, 3)",
+                            "BEGIN; INSERT INTO load VALUES (4, 80); INSERT INTO bill VALUES (1); COMMIT",
                             "DELETE FROM load WHERE id = 1");
             pair.second().sql("INSERT INTO most VALUES (10)", "DELETE FROM most WHERE n = 100");
 
@@ -40,7 +42,7 @@ class SalvageTrialTest {
                 ReconciliationTest.reconciliation(pair, _ -> {}).run(journal);
 
                 assertThat(journal.done(ReconcileStep.TRY).orElseThrow())
-                        .endsWith("without errors; 2 rows that cannot be applied there are in conflicts.sql");
+                        .endsWith("without errors; 4 rows that cannot be applied there are in conflicts.sql");
                 assertThat(journal.tried()).isTrue();
                 SalvageReport report = journal.salvage().orElseThrow();
                 SalvageFolder.check(report);
@@ -57,6 +59,9 @@ class SalvageTrialTest {
                 assertThat(pair.second().ask("SELECT id || words FROM load"))
                         .containsExactly("3a\rb\n$row$);\nCOMMIT;");
                 assertThat(pair.second().ask("SELECT id FROM part")).containsExactly("2");
+                assertThat(pair.second().ask("SELECT id FROM bill"))
+                        .as("the transaction of a refused row stays whole")
+                        .isEmpty();
                 assertThat(apply(pair, folder.resolve("check.sql"))).isBlank();
                 pair.second().sql("UPDATE load SET words = 'changed'");
                 assertThat(apply(pair, folder.resolve("check.sql"))).isEqualToIgnoringNewLines("public.load (3)");

@@ -1,0 +1,15 @@
+INSERT INTO auth_user (email) VALUES ('held@home');
+INSERT INTO "Categories" (name) VALUES ('held'), ('free');
+INSERT INTO asset VALUES ('11111111-1111-1111-1111-111111111111', '/held');
+INSERT INTO post (id, "categoryId", note) VALUES (11, 1, 'held');
+INSERT INTO post (id, category, note) VALUES (12, 1, 'held');
+INSERT INTO post (id, category_ids, note) VALUES (13, '{2,1}', 'held');
+INSERT INTO post (id, created_by, note) VALUES (14, 1, 'held');
+INSERT INTO post (id, user_email, note) VALUES (15, 'held@home', 'held');
+INSERT INTO post (id, cover, note) VALUES (16, '11111111-1111-1111-1111-111111111111', 'held');
+INSERT INTO post (id, object_id, note) VALUES (17, '1', 'held');
+INSERT INTO post (id, about, note) VALUES (18, 1, 'held');
+INSERT INTO post (id, parent_id, note) VALUES (19, 11, 'held');
+UPDATE post SET parent_id = 19, note = 'held' WHERE id = 50;
+INSERT INTO post (id, "categoryId", category_ids, views, stars, stripe_id) VALUES (20, 2, '{2}', 1, 1, 'cus_1');
+INSERT INTO post (id, parent_id) VALUES (21, 20);

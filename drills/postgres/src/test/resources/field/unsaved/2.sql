@@ -1,0 +1,2 @@
+ALTER TABLE ticket ADD priority int;
+INSERT INTO ticket (title) VALUES ('other');
