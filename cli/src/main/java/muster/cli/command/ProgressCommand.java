@@ -68,7 +68,7 @@ public final class ProgressCommand extends MusterCommand {
             folders.add(folder);
         }
         StudyProgress progress =
-                StudyProgress.of(HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders), ticks().items());
+                StudyProgress.of(HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders, this::notice), ticks().items());
         if (format.json()) {
             stdout().println(Json.writeIndented(progress));
         } else {

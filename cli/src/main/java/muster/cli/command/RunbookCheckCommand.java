@@ -1,5 +1,6 @@
 package muster.cli.command;
 
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ public final class RunbookCheckCommand extends MusterCommand {
 
     private static String read(Path page) {
         try {
-            return Files.readString(page);
+            return EditedPage.read(page).text();
         } catch (IOException e) {
             throw new UserException(CliError.PAGE_UNREADABLE.with(page), Suggestion.of("ls -l %s", page), e);
         }

@@ -13,7 +13,6 @@ import muster.engine.error.UserException;
 import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.markup.Markdown;
-import muster.pages.markup.PageFile;
 
 /** Compares the records of a folder with the runs. Finds edited figures, missing runs, and decisions that later runs do not support. */
 public final class AdrCheck {
@@ -160,7 +159,7 @@ public final class AdrCheck {
                         "challenged",
                         exceeded.get(),
                         Suggestion.of("%s %s --supersedes %d", basis.command(), measured.run(), record.number())));
-                PageFile.put(record.path(), record.withStatus("challenged").text());
+                record.writeStatus("challenged");
                 return;
             }
         }

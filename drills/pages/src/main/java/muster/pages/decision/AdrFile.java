@@ -1,5 +1,8 @@
 package muster.pages.decision;
 
+import java.util.Locale;
+import java.io.IOException;
+import muster.pages.markup.EditedPage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +14,11 @@ import muster.pages.markup.MarkedText;
  * A decision record as a file. Its front matter has the status, which a person changes. Muster writes the part between its markers; the rest
  * belongs to a person.
  *
- * @param path the path, such as {@code 0001-use-3-etcd-members-for-lab.md}
- * @param text the content
+ * @param page the file, such as {@code 0001-use-3-etcd-members-for-lab.md}
  */
-public record AdrFile(Path path, String text) {
+public record AdrFile(EditedPage page) {
 
     private static final Pattern NAME = Pattern.compile("(\\d{4})-.*\\.md");
-
-    private static final Pattern FRONT = Pattern.compile("(?s)\\A---\n(.*?\n)---\n");
 
     private static final Pattern REPORT = Pattern.compile("(?m)^\\[\\d+\\]: .*?([^/\n]+/[^/\n]+)/report\\.html$");
 
@@ -33,31 +33,33 @@ public record AdrFile(Path path, String text) {
         return name.matches() ? Optional.of(Integer.valueOf(name.group(1))) : Optional.empty();
     }
 
+    /** Returns the file's path. */
+    public Path path() {
+        return page.path();
+    }
+
+    /** Returns the whole text. */
+    public String text() {
+        return page.text();
+    }
+
     /** Returns the record's number. */
     public int number() {
-        return number(path).orElseThrow();
+        return number(path()).orElseThrow();
     }
 
     /** Returns the first heading, as Markdown. */
     public String title() {
-        return text.lines()
+        return page.body().lines()
                 .filter(line -> line.startsWith("# "))
                 .findFirst()
                 .map(line -> line.substring(2))
-                .orElse(String.valueOf(path.getFileName()));
+                .orElse(String.valueOf(path().getFileName()));
     }
 
     /** Returns the status, such as {@code accepted}; empty if there is no front matter with one. */
     public String status() {
-        Matcher front = FRONT.matcher(text);
-        return front.find()
-                ? front.group(1)
-                        .lines()
-                        .filter(line -> line.startsWith("status:"))
-                        .findFirst()
-                        .map(line -> line.substring("status:".length()).strip())
-                        .orElse("")
-                : "";
+        return page.frontMatter().get("status").orElse("").toLowerCase(Locale.ROOT);
     }
 
     /** True if the record is neither superseded nor withdrawn. */
@@ -66,12 +68,12 @@ public record AdrFile(Path path, String text) {
     }
 
     /** Returns why Muster cannot check this record although it wrote a part of it; empty if it can, or if a person wrote it all. */
-    Optional<String> damage() {
-        if (!text.contains("<!-- muster: ")) {
-            return Optional.empty();
+    public Optional<String> damage() {
+        if (MarkedText.GENERATED.strayMarker(text()).isPresent()) {
+            return Optional.of("a marker of the generated section is missing");
         }
         if (!isFromRuns()) {
-            return Optional.of("a marker of the generated section is missing");
+            return Optional.empty();
         }
         return isCurrent() || FORMER.matcher(status()).matches()
                 ? Optional.empty()
@@ -80,12 +82,12 @@ public record AdrFile(Path path, String text) {
 
     /** True if Muster wrote a part of this record from runs. */
     public boolean isFromRuns() {
-        return MarkedText.GENERATED.isIn(text);
+        return MarkedText.GENERATED.isIn(text());
     }
 
     /** Returns the part that Muster wrote. */
     String generated() {
-        return String.join("", MarkedText.GENERATED.in(text).values());
+        return String.join("", MarkedText.GENERATED.in(text()).values());
     }
 
     /** Returns the names of the runs that the record links to, without duplicates. */
@@ -97,13 +99,8 @@ public record AdrFile(Path path, String text) {
                 .toList();
     }
 
-    /** Returns a copy with another status. The rest stays the same. */
-    AdrFile withStatus(String status) {
-        Matcher front = FRONT.matcher(text);
-        if (!front.find()) {
-            return this;
-        }
-        String fields = front.group(1).replaceFirst("(?m)^status:.*$", Matcher.quoteReplacement("status: " + status));
-        return new AdrFile(path, "---\n" + fields + "---\n" + text.substring(front.end()));
+    /** Writes the record with another status. The rest stays the same. */
+    void writeStatus(String status) throws IOException {
+        page.write(page.frontMatter().with("status", status).text() + page.body());
     }
 }

@@ -1,5 +1,6 @@
 package muster.pages.decision;
 
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ public record AdrFolder(Path path, Path runs) {
             for (Path file : files.filter(file -> AdrFile.number(file).isPresent())
                     .sorted()
                     .toList()) {
-                records.add(new AdrFile(file, Files.readString(file)));
+                records.add(new AdrFile(EditedPage.read(file)));
             }
             return records;
         }
@@ -81,16 +82,14 @@ public record AdrFolder(Path path, Path runs) {
                     Suggestion.of(
                             "%s --supersedes %d", basis.command(), same.get().number()));
         }
+        replaced.ifPresent(record -> record.page().requireWritable());
         Files.createDirectories(path);
         Path file = same.isPresent()
-                ? PageFile.put(
-                        same.get().path(),
-                        MarkedText.GENERATED.replace(same.get().text(), marker -> page.text()))
+                ? same.get().page().rewrite(MarkedText.GENERATED, page.text())
                 : PageFile.put(next(records, page.title()), created(basis, page, replaced));
         if (replaced.isPresent()) {
             String status = "superseded by %04d".formatted(AdrFile.number(file).orElseThrow());
-            PageFile.put(
-                    replaced.get().path(), replaced.get().withStatus(status).text());
+            replaced.get().writeStatus(status);
         }
         writeIndex();
         return file;
@@ -112,8 +111,10 @@ public record AdrFolder(Path path, Path runs) {
                             Markdown.escape(record.status())));
         }
         Path file = path.resolve(INDEX);
-        String text = Files.exists(file) ? Files.readString(file) : EMPTY_INDEX;
-        PageFile.put(file, MarkedText.INDEX.replace(text, marker -> table + "\n"));
+        if (EditedPage.find(file).isEmpty()) {
+            PageFile.put(file, EMPTY_INDEX);
+        }
+        EditedPage.read(file).rewrite(MarkedText.INDEX, table + "\n");
     }
 
     /** Returns the path from a record to the folder of all runs. */

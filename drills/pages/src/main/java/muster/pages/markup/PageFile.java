@@ -1,5 +1,7 @@
 package muster.pages.markup;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,10 +25,30 @@ public final class PageFile {
      * @throws IOException if the file cannot be written
      */
     public static Path put(Path file, String text) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
         // Files.writeString would reject the whole file because of a single lone surrogate in a server's error message.
-        Files.write(fresh, ForeignText.visible(text).getBytes(StandardCharsets.UTF_8));
-        return Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        return replace(file, ForeignText.visible(text).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Replaces the file to which a link points, and keeps its permissions. After a power cut, it has the old or the new content. */
+    static Path replace(Path file, byte[] content) throws IOException {
+        boolean exists = Files.exists(file);
+        Path target = exists ? file.toRealPath() : file;
+        Path fresh = target.resolveSibling(".%s.%d.new".formatted(target.getFileName(), ProcessHandle.current().pid()));
+        try {
+            Files.write(fresh, content);
+            if (exists) {
+                try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+                    channel.force(true);
+                }
+                Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(target));
+            }
+            Files.move(fresh, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            return file;
+        } finally {
+            if (Files.exists(fresh)) {
+                Files.delete(fresh);
+            }
+        }
     }
 
     /** Converts a path relative to the page to a link for HTML and Markdown. */

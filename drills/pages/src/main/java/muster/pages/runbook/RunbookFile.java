@@ -19,7 +19,7 @@ public final class RunbookFile {
     private static final Template TEMPLATE = Template.markdown("runbook-page.md.mustache");
 
     private static final Pattern STAMP =
-            Pattern.compile("<!-- runbook: drill=([a-z0-9-]+) site=([a-z0-9]+) source=([0-9a-f]+) -->");
+            Pattern.compile("(?m)^<!-- runbook: drill=([a-z0-9-]+) site=([a-z0-9]+) source=([0-9a-f]+) -->");
 
     private static final int SOURCE_DIGITS = 12;
 
@@ -48,10 +48,10 @@ public final class RunbookFile {
      */
     public record Stamp(String drill, String site, String source) {
 
-        /** Returns the stamp of a page; empty if its first line is none. */
+        /** Returns the stamp of a page; empty if it has none. A person may have put front matter or text above it. */
         public static Optional<Stamp> of(String page) {
-            Matcher line = STAMP.matcher(page.lines().findFirst().orElse(""));
-            return line.matches()
+            Matcher line = STAMP.matcher(page);
+            return line.find()
                     ? Optional.of(new Stamp(line.group(1), line.group(2), line.group(3)))
                     : Optional.empty();
         }
@@ -97,7 +97,7 @@ public final class RunbookFile {
                         other);
     }
 
-    private static String checksum(String text) {
+    static String checksum(String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash).substring(0, SOURCE_DIGITS);

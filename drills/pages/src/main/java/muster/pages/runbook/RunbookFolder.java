@@ -1,5 +1,10 @@
 package muster.pages.runbook;
 
+import muster.pages.error.PageError;
+import muster.engine.error.UserException;
+import muster.engine.command.ForeignText;
+import java.util.Optional;
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,15 +63,51 @@ public record RunbookFolder(Path path) {
     }
 
     /**
-     * Writes a drill's page. Keeps the notes of an existing page.
+     * Writes a drill's page. Keeps the notes and the front matter of an existing page.
      *
      * @return the file
+     * @throws UserException if an existing file is no such page, or if its notes cannot be told from the rest
      * @throws IOException if it cannot be written
      */
     public Path write(String drill, String page) throws IOException {
         Files.createDirectories(path);
-        Path file = page(drill);
-        return PageFile.put(file, Files.exists(file) ? MarkedText.NOTES.keep(Files.readString(file), page) : page);
+        EditedPage old = existing(drill).orElse(null);
+        return old == null
+                ? PageFile.put(page(drill), page)
+                : old.write(old.frontMatter().text() + MarkedText.NOTES.keep(old.body(), ForeignText.visible(page)));
+    }
+
+    /**
+     * Copies a drill's page if it differs outside its notes from what Muster wrote, because {@link #write} replaces that text.
+     *
+     * @param page the text that will replace it
+     * @return the copy; empty if none is needed
+     */
+    public Optional<Path> copyIfEdited(String drill, String page) throws IOException {
+        EditedPage old = existing(drill).orElse(null);
+        if (old == null) {
+            return Optional.empty();
+        }
+        String text = MarkedText.NOTES.replace(old.body(), _ -> "").strip() + "\n";
+        String checksum = RunbookFile.checksum(text.substring(text.indexOf('\n') + 1));
+        if (MarkedText.NOTES.without(text).strip().equals(MarkedText.NOTES.without(page).strip())
+                || checksum.equals(RunbookFile.Stamp.of(text).map(RunbookFile.Stamp::source).orElse(""))) {
+            return Optional.empty();
+        }
+        Path copy = path.resolve("%s.md.%s.old".formatted(drill, RunbookFile.checksum(old.text())));
+        return Optional.of(Files.exists(copy) ? copy : Files.copy(old.path(), copy));
+    }
+
+    private Optional<EditedPage> existing(String drill) throws IOException {
+        Optional<EditedPage> found = EditedPage.find(page(drill));
+        if (found.isPresent()) {
+            if (RunbookFile.Stamp.of(found.get().text()).isEmpty()) {
+                throw new UserException(
+                        PageError.FOREIGN_PAGE.with(page(drill)), "rename that file, or name another folder with --out");
+            }
+            found.get().requireWritable(MarkedText.NOTES);
+        }
+        return found;
     }
 
     /**
@@ -77,17 +118,22 @@ public record RunbookFolder(Path path) {
      */
     public Path writeIndex(List<Drill> drills) throws IOException {
         Path file = path.resolve(INDEX);
-        String text =
-                Files.exists(file) ? Files.readString(file) : "# Runbooks\n\n<!-- index -->\n<!-- end of index -->\n";
-        return PageFile.put(file, withIndex(text, drills));
+        Optional<EditedPage> old = EditedPage.find(file);
+        return old.isPresent()
+                ? old.get().rewrite(MarkedText.INDEX, table(drills))
+                : PageFile.put(file, withIndex("# Runbooks\n\n<!-- index -->\n<!-- end of index -->\n", drills));
     }
 
     /** Returns the text of an index file with the current table. */
     public static String withIndex(String text, List<Drill> drills) {
+        return MarkedText.INDEX.replace(text, _ -> table(drills));
+    }
+
+    private static String table(List<Drill> drills) {
         StringBuilder table = new StringBuilder("\n| What you notice first | Page |\n|---|---|\n");
         drills.forEach(drill -> table.append("| %s | [%s](%s.md) |\n"
                 .formatted(firstSentence(drill.runbook().pager()), drill.name(), drill.name())));
-        return MarkedText.INDEX.replace(text, marker -> table + "\n");
+        return table + "\n";
     }
 
     private static String firstSentence(String text) {

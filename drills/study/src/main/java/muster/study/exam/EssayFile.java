@@ -1,9 +1,8 @@
 package muster.study.exam;
 
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +21,7 @@ import muster.study.comparison.StoreComparison;
 public record EssayFile(Path path) {
 
     private static final Template TEMPLATE = Template.markdown("/muster/study/essay.md.mustache");
-    private static final String ANSWER = "\n## Answer\n";
+    private static final Pattern ANSWER = Pattern.compile("(?im)^#+ *answer[ \t#:]*$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.,'’/_-]*");
 
     private record Page(String title, String task, PageTable figures) {}
@@ -44,9 +43,9 @@ public record EssayFile(Path path) {
     /** Returns the number of words of the answer, without the task and the figures. */
     public long words() {
         try {
-            String text = Files.readString(path, StandardCharsets.UTF_8);
-            int answer = text.indexOf(ANSWER);
-            Matcher words = WORD.matcher(answer < 0 ? text : text.substring(answer + ANSWER.length()));
+            String text = EditedPage.read(path).body();
+            Matcher answer = ANSWER.matcher(text);
+            Matcher words = WORD.matcher(answer.find() ? text.substring(answer.end()) : text);
             return words.results().count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

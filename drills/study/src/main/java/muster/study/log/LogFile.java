@@ -1,7 +1,8 @@
 package muster.study.log;
 
+import java.util.Optional;
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -42,7 +43,8 @@ public final class LogFile {
         LogEntry entry = LogEntry.of(history, day, zone, reports);
         String text = RUNS.fill(entry, Map.of());
         Path file = folder.resolve(entry.week() + ".md");
-        return PageFile.put(file, Files.exists(file) ? updated(file, text) : created(entry, text));
+        Optional<EditedPage> old = EditedPage.find(file);
+        return old.isPresent() ? update(old.get(), text) : PageFile.put(file, created(entry, text));
     }
 
     private static String created(LogEntry entry, String text) {
@@ -67,13 +69,12 @@ public final class LogFile {
                 """.formatted(entry.week(), entry.monday(), entry.sunday(), entry.week(), text);
     }
 
-    private static String updated(Path file, String text) throws IOException {
-        String old = Files.readString(file, StandardCharsets.UTF_8);
-        if (!MarkedText.GENERATED.isIn(old)) {
+    private static Path update(EditedPage old, String text) throws IOException {
+        if (!MarkedText.GENERATED.isIn(old.text())) {
             throw new UserException(
-                    StudyError.FOREIGN_FILE.with(file),
+                    StudyError.FOREIGN_FILE.with(old.path()),
                     "put the lines \"<!-- muster: begin -->\" and \"<!-- muster: end -->\" where that part belongs");
         }
-        return MarkedText.GENERATED.replace(old, marker -> text);
+        return old.rewrite(MarkedText.GENERATED, text);
     }
 }

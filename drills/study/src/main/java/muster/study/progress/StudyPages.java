@@ -1,7 +1,8 @@
 package muster.study.progress;
 
+import java.util.function.Consumer;
+import muster.pages.markup.EditedPage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
 
     private static final int DEPTH = 4;
 
-    private static final Set<String> NOT_ACCEPTED = Set.of("", "proposed", "rejected");
+    private static final Set<String> NOT_ACCEPTED = Set.of("proposed", "rejected");
 
     public StudyPages {
         runbooks = List.copyOf(runbooks);
@@ -35,23 +36,29 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
      * Reads the Markdown files in some folders and in the folders below.
      *
      * @param folders the folders; one that does not exist has no pages
+     * @param notCounted receives a sentence for each page of Muster that cannot be understood
      * @throws IOException if a file cannot be read
      */
-    public static StudyPages in(List<Path> folders) throws IOException {
+    public static StudyPages in(List<Path> folders, Consumer<String> notCounted) throws IOException {
         List<String> runbooks = new ArrayList<>();
         List<String> decisions = new ArrayList<>();
         List<String> logs = new ArrayList<>();
         for (Path file : files(folders)) {
-            // A person's folder can contain files in other encodings.
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             String name = String.valueOf(file.getFileName());
-            AdrFile record = new AdrFile(file, text);
-            if (RunbookFile.Stamp.of(text).isPresent()) {
+            if (Files.size(file) > EditedPage.MOST_BYTES) {
+                notCounted.accept("%s is not counted: it is larger than any page".formatted(file));
+                continue;
+            }
+            EditedPage page = EditedPage.read(file);
+            AdrFile record = new AdrFile(page);
+            if (RunbookFile.Stamp.of(page.text()).isPresent()) {
                 runbooks.add(name);
-            } else if (record.isFromRuns() && text.startsWith("---\nweek: ")) {
-                if (hasOwnText(text)) {
+            } else if (record.isFromRuns() && page.frontMatter().get("week").isPresent()) {
+                if (hasOwnText(page)) {
                     logs.add(name);
                 }
+            } else if (record.damage().isPresent()) {
+                notCounted.accept("%s is not counted: %s".formatted(file, record.damage().get()));
             } else if (record.isFromRuns() && !NOT_ACCEPTED.contains(record.status())) {
                 decisions.add(name);
             }
@@ -72,12 +79,8 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
         return files.stream().distinct().sorted().toList();
     }
 
-    /** True if there is more than headings below Muster's part. */
-    private static boolean hasOwnText(String log) {
-        String rest = MarkedText.GENERATED.replace(log, marker -> "");
-        return rest.substring(rest.lastIndexOf("<!-- muster: end -->"))
-                .lines()
-                .skip(1)
-                .anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
+    /** True if there is more than headings outside Muster's part. */
+    private static boolean hasOwnText(EditedPage log) {
+        return MarkedText.GENERATED.without(log.body()).lines().anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
     }
 }
