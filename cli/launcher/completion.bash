@@ -21,7 +21,7 @@ _muster() {
     *)
       case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
         'run '* | 'plan '* | 'drills show') names=$(_muster_names drills) ;;
-        'report '* | 'adr '* | 'timeline '* | 'alerts '* | 'share '* | 'runs show') names=$(_muster_names runs) ;;
+        'report '* | 'adr '* | 'timeline '* | 'alerts '* | 'share '* | 'runs show' | 'metrics serve') names=$(_muster_names runs) ;;
         'site show' | 'site allow' | 'site deny' | 'site remove') names=$(_muster_names sites) ;;
         'lab logs' | 'lab shell') names=$(_muster_names members) ;;
       esac

@@ -1,5 +1,6 @@
 package muster.cli;
 
+import muster.cli.command.MetricsCommand;
 import java.util.List;
 import java.util.Objects;
 import muster.cli.command.AdrCommand;
@@ -162,6 +163,7 @@ final class Commands {
                 new Subcommand(Group.RESULTS, "report", ReportCommand.class),
                 new Subcommand(Group.RESULTS, "timeline", TimelineCommand.class),
                 new Subcommand(Group.RESULTS, "alerts", AlertsCommand.class),
+                new Subcommand(Group.RESULTS, "metrics", MetricsCommand.class),
                 new Subcommand(Group.RESULTS, "history", HistoryCommand.class),
                 new Subcommand(Group.RESULTS, "compare", CompareCommand.class),
                 new Subcommand(Group.RESULTS, "adr", AdrCommand.class),

@@ -79,6 +79,7 @@ public enum CliError implements ErrorTemplate {
             "no-lab-no-site",
             "no lab is up and no --site or --context was given. {file} has the context {context} ({server})"),
     NO_PAGE_FOR_THIS_SITE("{drill} needs K3s, and has no page for {site}"),
+    NO_SUCH_PORT("--port {port} is not between 0 and 65535"),
     NO_PAGES("there is no runbook page to check"),
     NO_RUNS_GIVEN("name the runs that measured the options"),
     NO_SERVERS_GIVEN("name the servers of the cluster, or its site: --servers or --site"),

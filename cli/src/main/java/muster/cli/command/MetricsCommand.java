@@ -1,0 +1,155 @@
+package muster.cli.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import muster.cli.context.CliError;
+import muster.cli.context.SignalCancellation;
+import muster.cli.flags.OutputFlags;
+import muster.cli.run.RunFiles;
+import muster.cli.screen.LiveLine;
+import muster.cli.screen.Paragraph;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
+import muster.engine.history.RunFolder;
+import muster.engine.json.Json;
+import muster.telemetry.metrics.RunMetrics;
+import muster.telemetry.prometheus.RecordedRange;
+import muster.telemetry.prometheus.RunPrometheus;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code muster metrics}. */
+@Command(
+        name = "metrics",
+        description = "Serve the metrics of past runs to Grafana.",
+        subcommands = MetricsCommand.Serve.class,
+        footer = {"", "  muster metrics serve"})
+public final class MetricsCommand extends MusterCommand {
+
+    @Override
+    public Integer call() {
+        spec().commandLine().usage(stdout());
+        return Exit.OK;
+    }
+
+    /** {@code muster metrics serve [RUN...]}. */
+    @Command(
+            name = "serve",
+            description = "Start a Prometheus of its own with the metrics of runs.",
+            footer = {
+                "",
+                "Listens on 127.0.0.1 until Ctrl-C. Your own Prometheus is not touched.",
+                "",
+                "  muster metrics serve",
+                "  muster metrics serve etcd-leader-kill postgres-failover --port 9099"
+            })
+    public static final class Serve extends MusterCommand {
+
+        /** The same port each time keeps Grafana's data source valid. */
+        private static final int USUAL_PORT = 9099;
+
+        private static final int LAST_PORT = 65_535;
+        private static final int COLUMN = 15;
+        private static final Duration MARGIN = Duration.ofSeconds(1);
+
+        @Parameters(
+                paramLabel = "RUN",
+                arity = "0..*",
+                description = "Run name, or drill name for its latest run (default: latest).")
+        private List<String> names = List.of();
+
+        @Option(names = "--port", paramLabel = "PORT", description = "Port (default: 9099, or a free one).")
+        private @Nullable Integer port;
+
+        @Mixin
+        private OutputFlags format = new OutputFlags();
+
+        /**
+         * What the command prints as JSON.
+         *
+         * @param url the data source for Grafana
+         * @param from the beginning of the time range that shows all runs
+         * @param to its end
+         */
+        record Served(String url, Instant from, Instant to, List<ServedRun> runs) {}
+
+        /** One run, with the times of its first and last samples. */
+        record ServedRun(String run, Instant from, Instant to) {}
+
+        @Override
+        public Integer call() throws IOException {
+            if (port != null && (port < 0 || port > LAST_PORT)) {
+                throw UserException.usage(
+                        CliError.NO_SUCH_PORT.with(port), context().typed().without("--port").suggestion());
+            }
+            List<RunFolder> runs = (names.isEmpty() ? List.of("latest") : names)
+                    .stream().map(state()::find).distinct().toList();
+            List<ServedRun> served = new ArrayList<>();
+            RecordedRange all = null;
+            for (RunFolder run : runs) {
+                if (!Files.exists(run.metrics())) {
+                    RunMetrics.write(RunFiles.report(context(), run, run.evidence()), run);
+                }
+                RecordedRange range = RecordedRange.of(run.metrics());
+                all = all == null ? range : all.union(range);
+                served.add(new ServedRun(name(run.path()), range.from(), range.to()));
+            }
+            try (SignalCancellation _ = SignalCancellation.thisThread();
+                    RunPrometheus server = start(runs)) {
+                print(new Served(
+                        server.address().toString(),
+                        Objects.requireNonNull(all).from().truncatedTo(ChronoUnit.SECONDS),
+                        all.to().plus(MARGIN).truncatedTo(ChronoUnit.SECONDS),
+                        served));
+                UserException ended = server.awaitEnd();
+                // Ctrl-C reaches Prometheus too, which may end before this thread hears of it.
+                Thread.sleep(MARGIN);
+                throw ended;
+            } catch (InterruptedException _) {
+                // This is how the command ends.
+                return Exit.OK;
+            }
+        }
+
+        private RunPrometheus start(List<RunFolder> runs) throws IOException, InterruptedException {
+            try (LiveLine line = context().liveLine()) {
+                return RunPrometheus.start(
+                        runs.stream().map(RunFolder::metrics).toList(),
+                        port != null ? port : RunPrometheus.isFree(USUAL_PORT) ? USUAL_PORT : 0,
+                        file -> line.set(() -> "  importing " + name(file.resolveSibling(""))));
+            }
+        }
+
+        private String name(Path run) {
+            return (run.startsWith(state().runs()) ? state().runs().relativize(run) : run).toString();
+        }
+
+        private void print(Served served) {
+            if (format.json()) {
+                stdout().println(Json.writeIndented(served));
+            } else {
+                served.runs().forEach(run -> line("run", run.run()));
+                line("data source", "%s (type Prometheus, scrape interval 1s)".formatted(served.url()));
+                line("time range", "from %s to %s".formatted(served.from(), served.to()));
+                line("in a URL", "?from=%d&to=%d".formatted(served.from().toEpochMilli(), served.to().toEpochMilli()));
+                line("dashboards", context().shorten(context().home().resolve("dashboards")));
+            }
+            stdout().flush();
+            notice("Serving until Ctrl-C.");
+        }
+
+        private void line(String label, String text) {
+            stdout().println(Paragraph.labelled("  " + label, COLUMN, text));
+        }
+    }
+}
