@@ -1,6 +1,5 @@
 package muster.cli;
 
-import muster.cli.command.MetricsCommand;
 import java.util.List;
 import java.util.Objects;
 import muster.cli.command.AdrCommand;
@@ -15,6 +14,7 @@ import muster.cli.command.HealCommand;
 import muster.cli.command.HistoryCommand;
 import muster.cli.command.LabCommand;
 import muster.cli.command.LogCommand;
+import muster.cli.command.MetricsCommand;
 import muster.cli.command.MusterCommand;
 import muster.cli.command.ObserveCommand;
 import muster.cli.command.PlanCommand;

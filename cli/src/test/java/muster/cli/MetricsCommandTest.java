@@ -63,8 +63,8 @@ class MetricsCommandTest {
             port = free.getLocalPort();
         }
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        FutureTask<Typed> command = new FutureTask<>(
-                () -> Typed.muster(folder, Map.of(), err, "metrics", "serve", "new", "old", "--port", String.valueOf(port)));
+        FutureTask<Typed> command = new FutureTask<>(() ->
+                Typed.muster(folder, Map.of(), err, "metrics", "serve", "new", "old", "--port", String.valueOf(port)));
         Thread thread = Thread.ofPlatform().start(command);
         Path data;
         try {
@@ -81,7 +81,10 @@ class MetricsCommandTest {
 
         assertThat(command.get().exit()).isZero();
         assertThat(command.get().out())
-                .contains("http://127.0.0.1:" + port, "from 2020-09-13T12:26:40Z to 2023-11-14T22:13:21Z", "?from=1600000000000&to=1700000001000");
+                .contains(
+                        "http://127.0.0.1:" + port,
+                        "from 2020-09-13T12:26:40Z to 2023-11-14T22:13:21Z",
+                        "?from=1600000000000&to=1700000001000");
         assertThat(data.getParent()).doesNotExist();
         assertThat(RunPrometheus.isFree(port)).isTrue();
     }
@@ -89,11 +92,16 @@ class MetricsCommandTest {
     @Test
     void usedPortAndDamagedFile_areRefused() throws Exception {
         try (ServerSocket used = socket()) {
-            Typed typed = Typed.muster(folder, Map.of(), "metrics", "serve", "old", "--port", String.valueOf(used.getLocalPort()));
+            Typed typed = Typed.muster(
+                    folder, Map.of(), "metrics", "serve", "old", "--port", String.valueOf(used.getLocalPort()));
             assertThat(typed.exit()).isEqualTo(3);
             assertThat(typed.err()).contains("--port");
         }
-        assertThat(Typed.muster(folder, Map.of(), "metrics", "serve", "--port", "70000").exit()).isEqualTo(Exit.USAGE);
-        assertThat(Typed.muster(folder, Map.of(), "metrics", "serve", "cut", "--port", "0").err()).contains("muster report");
+        assertThat(Typed.muster(folder, Map.of(), "metrics", "serve", "--port", "70000")
+                        .exit())
+                .isEqualTo(Exit.USAGE);
+        assertThat(Typed.muster(folder, Map.of(), "metrics", "serve", "cut", "--port", "0")
+                        .err())
+                .contains("muster report");
     }
 }

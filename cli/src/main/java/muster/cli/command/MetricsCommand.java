@@ -90,7 +90,8 @@ public final class MetricsCommand extends MusterCommand {
         public Integer call() throws IOException {
             if (port != null && (port < 0 || port > LAST_PORT)) {
                 throw UserException.usage(
-                        CliError.NO_SUCH_PORT.with(port), context().typed().without("--port").suggestion());
+                        CliError.NO_SUCH_PORT.with(port),
+                        context().typed().without("--port").suggestion());
             }
             List<RunFolder> runs = (names.isEmpty() ? List.of("latest") : names)
                     .stream().map(state()::find).distinct().toList();
@@ -141,7 +142,12 @@ public final class MetricsCommand extends MusterCommand {
                 served.runs().forEach(run -> line("run", run.run()));
                 line("data source", "%s (type Prometheus, scrape interval 1s)".formatted(served.url()));
                 line("time range", "from %s to %s".formatted(served.from(), served.to()));
-                line("in a URL", "?from=%d&to=%d".formatted(served.from().toEpochMilli(), served.to().toEpochMilli()));
+                line(
+                        "in a URL",
+                        "?from=%d&to=%d"
+                                .formatted(
+                                        served.from().toEpochMilli(),
+                                        served.to().toEpochMilli()));
                 line("dashboards", context().shorten(context().home().resolve("dashboards")));
             }
             stdout().flush();

@@ -67,8 +67,8 @@ public final class ProgressCommand extends MusterCommand {
             }
             folders.add(folder);
         }
-        StudyProgress progress =
-                StudyProgress.of(HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders, this::notice), ticks().items());
+        StudyProgress progress = StudyProgress.of(
+                HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders, this::notice), ticks().items());
         if (format.json()) {
             stdout().println(Json.writeIndented(progress));
         } else {

@@ -1,6 +1,5 @@
 package muster.cli.command;
 
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.json.Json;
+import muster.pages.markup.EditedPage;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookCheck.Problem;
 import muster.pages.runbook.RunbookFile;

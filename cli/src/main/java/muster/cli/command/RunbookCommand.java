@@ -132,7 +132,8 @@ public final class RunbookCommand extends MusterCommand {
     private Path write(RunbookFolder folder, Drill drill, String page) {
         try {
             folder.copyIfEdited(drill.name(), page)
-                    .ifPresent(copy -> notice("Text outside the notes is replaced. The page as it was: " + context().shorten(copy)));
+                    .ifPresent(copy -> notice("Text outside the notes is replaced. The page as it was: "
+                            + context().shorten(copy)));
             return folder.write(drill.name(), page);
         } catch (IOException e) {
             throw unwritable(folder, e);

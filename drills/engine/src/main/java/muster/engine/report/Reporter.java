@@ -19,7 +19,6 @@ import muster.engine.check.SecondaryLostWrites;
 import muster.engine.check.Verdict;
 import muster.engine.check.WriteAccounting;
 import muster.engine.check.WriteGap;
-import muster.engine.command.ForeignText;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.history.Evidence;
@@ -130,7 +129,7 @@ public final class Reporter {
         try {
             return work.get();
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            return onFailure.apply(ForeignText.line(e.toString()));
+            return onFailure.apply(e.toString().replaceAll("[\\s\\p{Cntrl}]+", " "));
         } catch (OutOfMemoryError e) {
             return onFailure.apply("out of memory; repeat it with MUSTER_JAVA_OPTIONS=-Xmx4g muster report");
         }

@@ -1,13 +1,13 @@
 package muster.pages.decision;
 
-import java.util.Locale;
 import java.io.IOException;
-import muster.pages.markup.EditedPage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
 
 /**
@@ -50,7 +50,8 @@ public record AdrFile(EditedPage page) {
 
     /** Returns the first heading, as Markdown. */
     public String title() {
-        return page.body().lines()
+        return page.body()
+                .lines()
                 .filter(line -> line.startsWith("# "))
                 .findFirst()
                 .map(line -> line.substring(2))

@@ -1,6 +1,5 @@
 package muster.pages.decision;
 
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.error.UserException;
 import muster.engine.report.JudgedRun;
 import muster.pages.error.PageError;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;

@@ -50,7 +50,8 @@ public final class EditedPage {
     public static EditedPage read(Path path) throws IOException {
         if (Files.size(path) > MOST_BYTES) {
             throw new UserException(
-                    PageError.PAGE_TOO_LARGE.with(path, MOST_BYTES >> 20), Suggestion.of("move it away, or split it: ls -l %s", path));
+                    PageError.PAGE_TOO_LARGE.with(path, MOST_BYTES >> 20),
+                    Suggestion.of("move it away, or split it: ls -l %s", path));
         }
         byte[] bytes = Files.readAllBytes(path);
         Charset charset = List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE).stream()
@@ -58,7 +59,8 @@ public final class EditedPage {
                 .findFirst()
                 .orElse(StandardCharsets.UTF_8);
         try {
-            return new EditedPage(path, charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), charset);
+            return new EditedPage(
+                    path, charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), charset);
         } catch (CharacterCodingException _) {
             return new EditedPage(path, new String(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1);
         }
@@ -107,7 +109,8 @@ public final class EditedPage {
             part.strayMarker(text).ifPresent(line -> {
                 throw new UserException(
                         PageError.STRAY_MARKER.with(path, line),
-                        Suggestion.of("restore the pair %s and %s, then repeat the command", part.example(), part.end()));
+                        Suggestion.of(
+                                "restore the pair %s and %s, then repeat the command", part.example(), part.end()));
             });
         }
     }

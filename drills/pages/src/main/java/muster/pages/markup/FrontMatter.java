@@ -19,11 +19,12 @@ public record FrontMatter(String text) {
     private static final Pattern VALUE =
             Pattern.compile("\\s*+(?:\\[|- |[>|]-?\n)?\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|([^\\]\n]*+))");
 
-    /** @param page a text whose lines end with a line feed */
+    /** Returns the front matter of a text whose lines end with a line feed. */
     public static FrontMatter of(String page) {
         Matcher opening = OPENING.matcher(page);
         Matcher closing = CLOSING.matcher(page);
-        return new FrontMatter(opening.lookingAt() && closing.find(opening.end()) ? page.substring(0, closing.end()) : "");
+        return new FrontMatter(
+                opening.lookingAt() && closing.find(opening.end()) ? page.substring(0, closing.end()) : "");
     }
 
     /** Returns the value of a field at the top level, without quotes and comments. The case of its name does not matter. */
@@ -50,12 +51,16 @@ public record FrontMatter(String text) {
             return new FrontMatter(field.replaceFirst(Matcher.quoteReplacement(line)));
         }
         Matcher opening = OPENING.matcher(text);
-        return new FrontMatter(opening.lookingAt() ? opening.group() + line + "\n" + text.substring(opening.end()) : "---\n%s\n---\n".formatted(line));
+        return new FrontMatter(
+                opening.lookingAt()
+                        ? opening.group() + line + "\n" + text.substring(opening.end())
+                        : "---\n%s\n---\n".formatted(line));
     }
 
     /** A value goes on in lines that are indented or are elements of a list. */
     private Matcher field(String name) {
-        return Pattern.compile("(?imd)^[\"']?%s[\"']?[ \t]*+:(.*+(?:\n(?:[ \t]|- ).*+)*+)".formatted(Pattern.quote(name)))
+        return Pattern.compile(
+                        "(?imd)^[\"']?%s[\"']?[ \t]*+:(.*+(?:\n(?:[ \t]|- ).*+)*+)".formatted(Pattern.quote(name)))
                 .matcher(text);
     }
 }

@@ -88,7 +88,11 @@ public enum MarkedText {
                     && i + 1 < all.size()
                     && all.get(i + 1).group(1) == null;
             if (!paired || (i > 0 && this != NOTES)) {
-                return OptionalInt.of(1 + (int) page.chars().limit(all.get(i).start()).filter(each -> each == '\n').count());
+                return OptionalInt.of(1
+                        + (int) page.chars()
+                                .limit(all.get(i).start())
+                                .filter(each -> each == '\n')
+                                .count());
             }
         }
         return OptionalInt.empty();

@@ -1,14 +1,14 @@
 package muster.pages.markup;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import muster.engine.command.ForeignText;
 
 /**
@@ -33,7 +33,8 @@ public final class PageFile {
     static Path replace(Path file, byte[] content) throws IOException {
         boolean exists = Files.exists(file);
         Path target = exists ? file.toRealPath() : file;
-        Path fresh = target.resolveSibling(".%s.%d.new".formatted(target.getFileName(), ProcessHandle.current().pid()));
+        Path fresh = target.resolveSibling(".%s.%d.new"
+                .formatted(target.getFileName(), ProcessHandle.current().pid()));
         try {
             Files.write(fresh, content);
             if (exists) {

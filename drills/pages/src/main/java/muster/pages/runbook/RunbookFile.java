@@ -51,9 +51,7 @@ public final class RunbookFile {
         /** Returns the stamp of a page; empty if it has none. A person may have put front matter or text above it. */
         public static Optional<Stamp> of(String page) {
             Matcher line = STAMP.matcher(page);
-            return line.find()
-                    ? Optional.of(new Stamp(line.group(1), line.group(2), line.group(3)))
-                    : Optional.empty();
+            return line.find() ? Optional.of(new Stamp(line.group(1), line.group(2), line.group(3))) : Optional.empty();
         }
     }
 

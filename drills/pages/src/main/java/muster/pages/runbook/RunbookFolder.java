@@ -1,17 +1,17 @@
 package muster.pages.runbook;
 
-import muster.pages.error.PageError;
-import muster.engine.error.UserException;
-import muster.engine.command.ForeignText;
-import java.util.Optional;
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import muster.engine.command.ForeignText;
 import muster.engine.drill.Drill;
+import muster.engine.error.UserException;
 import muster.engine.json.Json;
+import muster.pages.error.PageError;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 
@@ -90,8 +90,13 @@ public record RunbookFolder(Path path) {
         }
         String text = MarkedText.NOTES.replace(old.body(), _ -> "").strip() + "\n";
         String checksum = RunbookFile.checksum(text.substring(text.indexOf('\n') + 1));
-        if (MarkedText.NOTES.without(text).strip().equals(MarkedText.NOTES.without(page).strip())
-                || checksum.equals(RunbookFile.Stamp.of(text).map(RunbookFile.Stamp::source).orElse(""))) {
+        if (MarkedText.NOTES
+                        .without(text)
+                        .strip()
+                        .equals(MarkedText.NOTES.without(page).strip())
+                || checksum.equals(RunbookFile.Stamp.of(text)
+                        .map(RunbookFile.Stamp::source)
+                        .orElse(""))) {
             return Optional.empty();
         }
         Path copy = path.resolve("%s.md.%s.old".formatted(drill, RunbookFile.checksum(old.text())));
@@ -103,7 +108,8 @@ public record RunbookFolder(Path path) {
         if (found.isPresent()) {
             if (RunbookFile.Stamp.of(found.get().text()).isEmpty()) {
                 throw new UserException(
-                        PageError.FOREIGN_PAGE.with(page(drill)), "rename that file, or name another folder with --out");
+                        PageError.FOREIGN_PAGE.with(page(drill)),
+                        "rename that file, or name another folder with --out");
             }
             found.get().requireWritable(MarkedText.NOTES);
         }

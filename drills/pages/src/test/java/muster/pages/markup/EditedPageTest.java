@@ -116,7 +116,8 @@ class EditedPageTest {
     @Test
     void runbook_keepsNotesAndFrontMatter() throws IOException {
         String front = "---\ntags: [ops]\n---\n";
-        Path file = page((front + RUNBOOK.replace("<!-- notes: pager -->\n", "<!--Notes: pager-->  \nUPS first\n")).replace("\n", "\r\n"))
+        Path file = page((front + RUNBOOK.replace("<!-- notes: pager -->\n", "<!--Notes: pager-->  \nUPS first\n"))
+                        .replace("\n", "\r\n"))
                 .path();
 
         new RunbookFolder(folder).write("a-b", RUNBOOK);
@@ -150,16 +151,23 @@ class EditedPageTest {
     @Test
     void mutatedPages_keepEveryLineOutsideMustersPart() throws IOException {
         Random random = new Random(1);
-        List<String> pieces = List.of("<!-- muster: begin -->\n", "<!-- muster: end -->\n", "---\n", "\r\n", "<!--", "status: '\n", " ");
+        List<String> pieces = List.of(
+                "<!-- muster: begin -->\n", "<!-- muster: end -->\n", "---\n", "\r\n", "<!--", "status: '\n", " ");
         for (int round = 0; round < 300; round++) {
             StringBuilder text = new StringBuilder(PAGE);
             for (int i = random.nextInt(4); i > 0; i--) {
-                text.insert(text.indexOf("\n", random.nextInt(text.lastIndexOf("\n"))) + 1, pieces.get(random.nextInt(pieces.size())));
+                text.insert(
+                        text.indexOf("\n", random.nextInt(text.lastIndexOf("\n"))) + 1,
+                        pieces.get(random.nextInt(pieces.size())));
             }
             EditedPage page = page(text.toString());
-            assertThat(page.frontMatter().with("status", "new").get("status")).as("%s", text).contains("new");
+            assertThat(page.frontMatter().with("status", "new").get("status"))
+                    .as("%s", text)
+                    .contains("new");
             try {
-                assertThat(page.rewrite(MarkedText.GENERATED, "new\n")).content().contains("Mine: größe", "Mine too.", "new");
+                assertThat(page.rewrite(MarkedText.GENERATED, "new\n"))
+                        .content()
+                        .contains("Mine: größe", "Mine too.", "new");
             } catch (UserException _) {
                 assertThat(Files.readString(page.path())).isEqualTo(text.toString());
             }

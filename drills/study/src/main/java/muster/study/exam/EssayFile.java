@@ -1,12 +1,12 @@
 package muster.study.exam;
 
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.pages.MarkdownPage;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 import muster.pages.view.PageTable;

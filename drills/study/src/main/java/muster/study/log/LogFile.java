@@ -1,14 +1,14 @@
 package muster.study.log;
 
-import java.util.Optional;
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Optional;
 import muster.engine.error.UserException;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;

@@ -1,15 +1,15 @@
 package muster.study.progress;
 
-import java.util.function.Consumer;
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import muster.pages.decision.AdrFile;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
 import muster.pages.runbook.RunbookFile;
 
@@ -58,7 +58,8 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
                     logs.add(name);
                 }
             } else if (record.damage().isPresent()) {
-                notCounted.accept("%s is not counted: %s".formatted(file, record.damage().get()));
+                notCounted.accept(
+                        "%s is not counted: %s".formatted(file, record.damage().get()));
             } else if (record.isFromRuns() && !NOT_ACCEPTED.contains(record.status())) {
                 decisions.add(name);
             }
@@ -81,6 +82,9 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
 
     /** True if there is more than headings outside Muster's part. */
     private static boolean hasOwnText(EditedPage log) {
-        return MarkedText.GENERATED.without(log.body()).lines().anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
+        return MarkedText.GENERATED
+                .without(log.body())
+                .lines()
+                .anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
     }
 }

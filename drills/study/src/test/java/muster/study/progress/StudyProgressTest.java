@@ -54,7 +54,9 @@ class StudyProgressTest {
 
     private StudyProgress progress(List<String> ticked) throws IOException {
         return StudyProgress.of(
-                HistoryFiles.read(state, Instant.EPOCH), StudyPages.in(List.of(folder.resolve("notes")), _ -> {}), ticked);
+                HistoryFiles.read(state, Instant.EPOCH),
+                StudyPages.in(List.of(folder.resolve("notes")), _ -> {}),
+                ticked);
     }
 
     private static Item item(StudyProgress progress, StudyItem item) {

@@ -120,7 +120,9 @@ public final class RunPrometheus implements AutoCloseable {
             return socket.getLocalPort();
         } catch (BindException e) {
             throw new UserException(
-                    TelemetryError.PORT_UNUSABLE.with(wanted, e.getMessage()), "name another with --port, or leave it out", e);
+                    TelemetryError.PORT_UNUSABLE.with(wanted, e.getMessage()),
+                    "name another with --port, or leave it out",
+                    e);
         }
     }
 
@@ -128,7 +130,12 @@ public final class RunPrometheus implements AutoCloseable {
         Process promtool;
         try {
             promtool = new ProcessBuilder(
-                            "promtool", "tsdb", "create-blocks-from", "openmetrics", metrics.toAbsolutePath().toString(), data.toString())
+                            "promtool",
+                            "tsdb",
+                            "create-blocks-from",
+                            "openmetrics",
+                            metrics.toAbsolutePath().toString(),
+                            data.toString())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
@@ -147,13 +154,16 @@ public final class RunPrometheus implements AutoCloseable {
     /** Another server may have taken the port meanwhile, so the answer must name our folder. */
     private void awaitReady(String folder) throws IOException, InterruptedException {
         long giveUp = System.nanoTime() + START_LIMIT.toNanos();
-        try (HttpClient client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+        try (HttpClient client =
+                HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
             HttpRequest flags = HttpRequest.newBuilder(address.resolve("/api/v1/status/flags"))
                     .timeout(START_LIMIT)
                     .build();
             while (supervisor.isAlive() && System.nanoTime() < giveUp) {
                 try {
-                    if (client.send(flags, HttpResponse.BodyHandlers.ofString()).body().contains(folder)) {
+                    if (client.send(flags, HttpResponse.BodyHandlers.ofString())
+                            .body()
+                            .contains(folder)) {
                         return;
                     }
                 } catch (IOException _) {
@@ -177,7 +187,8 @@ public final class RunPrometheus implements AutoCloseable {
             return new UserException(TelemetryError.PROMETHEUS_MISSING.with("prometheus"), INSTALL);
         }
         String lastLine = new String(supervisor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new UserException(TelemetryError.PROMETHEUS_ENDED.with(ForeignText.line(lastLine)), "prometheus --version");
+        return new UserException(
+                TelemetryError.PROMETHEUS_ENDED.with(ForeignText.line(lastLine)), "prometheus --version");
     }
 
     /** Ends the server, and waits until its folder is deleted. */
