@@ -23,7 +23,7 @@ runbook:
     seconds nothing can be written.
   first:
     - do: Is the cluster healthy?
-      run: kubectl get clusters.postgresql.cnpg.io -n NAMESPACE
+      run: kubectl get clusters.postgresql.cnpg.io -n "$NAMESPACE"
       shows: "`STATUS` must be `Cluster in healthy state`, and `READY` equal to `INSTANCES`."
     - do: Is the operator running? Without it, no switchover ends.
       run: kubectl get deployments -A -l app.kubernetes.io/name=cloudnative-pg
@@ -42,9 +42,13 @@ runbook:
   mitigate:
     - do: |
         Promote an instance that streams. What a lagging instance lacks is lost. Never use `pg_promote()` in a pod: the operator would not know.
-      change: kubectl cnpg promote -n NAMESPACE CLUSTER INSTANCE
+      where: old-primary
+      change: |
+        is_primary || refuse "{joiner} is not the primary"
+        streams_to "{source}" || refuse "{source} does not stream from it"
+        kubectl cnpg promote -n "$NAMESPACE" "${CLUSTER:?}" "{source}"
   verify:
     - do: The new primary is the one that you named.
-      run: kubectl get clusters.postgresql.cnpg.io -n NAMESPACE
+      run: kubectl get clusters.postgresql.cnpg.io -n "$NAMESPACE"
     - postgres-healthy
   after: Do not switch back before the old primary streams again.

@@ -42,7 +42,12 @@ runbook:
       shows: Kubernetes writes many rules of its own. Look for rules with 2380 or the address of a peer.
     - do: If the repair takes long, stop the member, so that its clients go to the others. Do not restart the majority, and reset nothing.
       where: member
-      change: "{etcd-stop}"
+      change: |
+        ! is_serving "$(this_server)" || refuse "this member reaches the quorum"
+        {etcd-halt}
+    - do: Start it again when the network works.
+      where: member
+      change: "{etcd-start}"
   verify: [etcd-healthy, etcd-links]
   after: |
     Usual causes: a firewall rule from a package or a person, a security group, a route, a switch port, a changed address.

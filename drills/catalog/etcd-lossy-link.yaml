@@ -47,8 +47,8 @@ runbook:
       is: A wrong MTU.
       do: Compare the MTU of the interfaces and of the overlay network.
   mitigate:
-    - do: Move the leadership to a member with a good link. The ID is in the table above. Send the command to the leader.
-      change: ETCDCTL_ENDPOINTS=LEADER etcdctl move-leader ID
+    - do: Move the leadership to a member with a good link.
+      change: "{etcd-move-leader}"
   verify: [etcd-healthy]
   after: |
     Longer timers reduce the number of elections while the loss lasts, and make each real failover longer. Watch

@@ -42,26 +42,28 @@ runbook:
       do: Replace it with the steps below, one member at a time.
     - etcd-no-quorum
   mitigate:
-    - etcd-snapshot
-    - do: Make sure that the old process cannot start again.
+    - do: Save a snapshot while a majority serves.
+      where: survivor
+      change: "{etcd-save}"
+    - do: Stop the lost member, also for the next boot. Leave this out if its machine is gone.
       where: member
-      change: "{etcd-stop}"
+      change: "{etcd-retire}"
     - do: |
         Remove the dead member first. Adding before removing makes four voters of which three must agree, with three alive: the next mistake
         stops all writes.
+      where: survivor
       change: "{etcd-remove}"
     - do: |
-        Add the new member as a learner. A learner has no vote, so a wrong address does no harm. It must start with an empty data directory.
+        Move its old data away, and let it join as a learner. A learner has no vote, so a wrong address does no harm.
       where: member
       change: "{etcd-add}"
     - do: |
-        Promote it when it has caught up. "can only promote a learner member which is in sync with leader" means: wait, then repeat. K3s does this
-        by itself, and removes a learner that makes no progress for five minutes.
+        It becomes a voter when it has caught up. K3s promotes it by itself, and removes a learner that makes no progress for five minutes.
+      where: survivor
       change: "{etcd-promote}"
   verify:
     - etcd-healthy
     - do: The new ID has replaced the old one, and no member is a learner.
       run: etcdctl member list -w table
   after: |
-    If a step failed, the cluster is no worse than before, as long as nobody touched a second member. A K3s server joins only if its
-    configuration names a healthy server (`server: https://SERVER:6443`).
+    If a step failed, the cluster is no worse than before, as long as nobody touched a second member. Delete the old data when nobody misses it.

@@ -44,9 +44,9 @@ runbook:
       do: Check port 2380. See `etcd-partition-halves`.
     - etcd-no-space
   mitigate:
-    - do: Copy the data directory of every member that is down to another disk, before anything changes it.
+    - do: Copy the data directory of every member that is down, before anything changes it.
       where: member
-      change: cp -a {etcd-data} /var/tmp/etcd-before
+      change: "{etcd-copy}"
     - do: Start the members that have their data. The cluster elects by itself as soon as a majority runs.
       where: member
       change: "{etcd-start}"

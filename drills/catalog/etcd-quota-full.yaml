@@ -27,26 +27,33 @@ runbook:
       shows: |
         `dbSize` far above `dbSizeInUse`: old history and free pages. Close together: live data. The quota counts `dbSize` (2 GiB unless set).
         etcdctl 3.4 shows `dbSize` only.
-    - do: Note the current revision. The compaction needs it.
-      run: etcdctl endpoint status -w json | grep -oE '"revision":[0-9]+' | sort -u
   decide:
     - see: The alarm is `NOSPACE`, and all members answer.
       is: The quota is full. No quorum is lost.
       do: Stop what writes too much. Then compact, defragment and disarm, in this order.
     - see: No alarm, and the error comes back after each restart of K3s.
-      is: The same. K3s disarms alarms when it starts, and the next write raises them.
+      is: The same. K3s disarms its member's alarm when it starts, and the next write raises it.
       do: The same.
     - see: One member dies with "no space left on device".
       is: A full disk.
       do: See `etcd-disk-full`.
     - etcd-no-quorum
   mitigate:
-    - do: Compact the history up to the revision that you noted.
-      change: etcdctl compaction REVISION
+    - do: Compact the history up to the current revision. Watches from older revisions must start again.
+      change: |
+        {etcd-require-all}
+        revision=$(etcdctl endpoint status -w json | grep -oE '"revision":[0-9]+' | cut -d : -f 2 | sort -n | head -n 1)
+        etcdctl --command-timeout=60s compaction --physical "$revision"
     - do: Defragment one member after the other, the leader last. A member does not answer meanwhile.
-      change: ETCDCTL_ENDPOINTS=MEMBER etcdctl --command-timeout=60s defrag
+      change: |
+        {etcd-require-all}
+        for url in $(etcdctl endpoint status | awk -F ', ' '{ print /, true, false, /, $1 }' | sort | cut -d ' ' -f 2); do
+          ETCDCTL_ENDPOINTS=$url etcdctl --command-timeout=60s defrag
+        done
     - do: Disarm the alarm. Before the defragmentation, the next write would raise it again.
-      change: etcdctl alarm disarm
+      change: |
+        ! etcdctl alarm list | grep -q CORRUPT || refuse "a member has other data than the rest: replace it first"
+        etcdctl alarm disarm
   verify:
     - etcd-healthy
     - etcd-alarms

@@ -41,7 +41,7 @@ runbook:
     - etcd-no-quorum
   mitigate:
     - etcd-snapshot
-    - do: Restart one member. Then repeat the first step until the cluster is whole.
+    - do: Restart one member. The block waits until it serves again; only then go on to the next.
       where: member
       change: "{etcd-restart}"
   verify:

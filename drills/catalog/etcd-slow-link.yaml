@@ -41,8 +41,8 @@ runbook:
       do: See `etcd-lossy-link`, which measures it.
     - etcd-unstable
   mitigate:
-    - do: Move the leadership. The ID is in the table above. Send the command to the leader.
-      change: ETCDCTL_ENDPOINTS=LEADER etcdctl move-leader ID
+    - do: Move the leadership.
+      change: "{etcd-move-leader}"
   verify: [etcd-healthy]
   after: |
     If the distance stays, set `--heartbeat-interval` to about one round trip and `--election-timeout` to ten, equal on all members. With

@@ -21,7 +21,7 @@ runbook:
     is replaced, names of new Services do not resolve, and certificates are not renewed.
   first:
     - do: Ask the workload first. If users are served, there is time.
-      run: curl -sS -m 3 -o /dev/null -w '%{http_code}\n' http://NODE:PORT/
+      run: curl -sS -m 3 -o /dev/null -w '%{http_code}\n' "$WORKLOAD_URL"
     - k3s-servers
     - k3s-log
   decide:
@@ -37,7 +37,7 @@ runbook:
         Reboot no node, drain none, and flush no packet filter. A node that reboots now comes back without its pods, because nothing tells its kubelet what to run.
     - do: Start the servers with their data. A majority serves again.
       where: member
-      change: systemctl start k3s
+      change: "{etcd-start}"
   verify:
     - k3s-healthy
     - do: The same pods run as before.

@@ -21,8 +21,12 @@ runbook:
     Controllers on one server act on what was true minutes ago. Their writes fail with "the object has been modified" or time out. On the other servers all
     is well. That server answers lists quickly.
   first:
-    - do: How old is the cache of each server? Repeat this with each server's address.
-      run: kubectl --server https://SERVER:6443 get --raw '/api/v1/namespaces/default/configmaps?resourceVersion=0&limit=1' | grep -o '"resourceVersion":"[0-9]*"' | head -n 1
+    - do: How old is the cache of each server?
+      run: |
+        for server in $SERVERS; do
+          kubectl --server "https://$server:$API_PORT" get --raw '/api/v1/namespaces/default/configmaps?resourceVersion=0&limit=1' |
+            grep -o '"resourceVersion":"[0-9]*"' | head -n 1
+        done
       shows: A number that stays the same while the others grow belongs to a server that is cut off from etcd.
     - k3s-servers
   decide:
@@ -36,10 +40,12 @@ runbook:
   mitigate:
     - do: Stop K3s on the isolated server, so that no client reads its cache.
       where: member
-      change: systemctl stop k3s
+      change: |
+        ! is_serving "$(this_server)" || refuse "this server reaches the quorum"
+        {etcd-halt}
     - do: Start it when the network works.
       where: member
-      change: systemctl start k3s
+      change: "{etcd-start}"
   verify: [k3s-healthy]
   after: |
     In your own controllers, always write with the `resourceVersion` that was read, and never take a list from a cache as proof that an object is absent. A

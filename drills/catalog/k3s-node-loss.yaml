@@ -27,7 +27,7 @@ runbook:
   first:
     - k3s-nodes
     - do: What ran on the lost node?
-      run: kubectl get pods -A -o wide --field-selector=spec.nodeName=NODE
+      run: kubectl get pods -A -o wide --field-selector=spec.nodeName="$NODE"
       shows: CoreDNS may have been there. Then names do not resolve either.
     - postgres-receiver
     - postgres-received
@@ -44,12 +44,12 @@ runbook:
     - k3s-no-quorum
   mitigate:
     - do: Make sure that the node stays off, by its power switch. Nothing on it hears kubectl now.
-    - do: Promote the standby.
-      where: standby
-      change: '{psql} -c "SELECT pg_promote()" -c "CHECKPOINT"'
+    - do: Promote the standby. This cannot be undone.
+      where: new-primary
+      change: "{postgres-promote}"
     - do: |
         Do not delete the old pod with `--force` while the node may run: its volume could be mounted twice. Keep that volume. What the old primary had
         acknowledged and not sent is only there.
-  verify: [k3s-healthy, postgres-healthy, postgres-write]
+  verify: [postgres-write]
   after: |
     If the outage of both together is too much, keep PostgreSQL off the servers by node affinity. The leader of etcd goes where its election takes it.

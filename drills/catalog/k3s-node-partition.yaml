@@ -41,13 +41,13 @@ runbook:
       is: A primary that may still accept writes.
       do: Promote only if the owner of the data accepts to lose them.
   mitigate:
-    - do: On the node's console, stop the containers of PostgreSQL. Kubernetes cannot do it, because the kubelet does not hear the API.
+    - do: On the node's console, stop K3s and PostgreSQL. Kubernetes cannot do it, because the kubelet does not hear the API.
       where: member
-      change: k3s crictl stop CONTAINER
-    - do: Promote the standby.
-      where: standby
-      change: '{psql} -c "SELECT pg_promote()" -c "CHECKPOINT"'
-  verify: [k3s-healthy, postgres-healthy, postgres-write]
+      change: "{postgres-stop-on-node}"
+    - do: Promote the standby. This cannot be undone.
+      where: new-primary
+      change: "{postgres-promote}"
+  verify: [postgres-write]
   after: |
     Synchronous replication makes an isolated primary wait instead of acknowledging. CloudNativePG and Patroni stop a primary that loses the API or its
     lease. A plain StatefulSet does neither.

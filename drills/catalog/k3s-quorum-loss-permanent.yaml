@@ -30,7 +30,7 @@ runbook:
     - k3s-servers
     - do: Which servers have data, and how new is it?
       where: each
-      run: ls -l --time-style=full-iso /var/lib/rancher/k3s/server/db/etcd/member/wal
+      run: ls -l --time-style=full-iso "$DATA_DIR/server/db/etcd/member/wal"
       shows: Without `.wal` files, the data is gone. Do not start K3s there.
   decide:
     - see: A lost disk can be mounted, or a lost server can be switched on.
@@ -43,26 +43,27 @@ runbook:
       is: A total loss.
       do: Restore a snapshot. See `k3s-snapshot-restore`.
   mitigate:
-    - do: Stop K3s. A second member that runs would be a second cluster.
-      where: each
-      change: systemctl stop k3s
-    - do: Copy the data of the survivor. If several servers have data, the one with the highest raft term, and then the highest index, survives.
-      where: member
-      change: cp -a /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.before
     - do: |
-        Reset the survivor, without `server:` in its configuration. Wait for "Managed etcd cluster membership has been reset".
-      where: member
-      change: k3s server --cluster-reset
-    - do: Start the survivor. Writes work again, with one voter that tolerates nothing.
-      where: member
-      change: systemctl start k3s
+        Stop the survivor, also for the next boot. If several servers have data, the one with the highest raft term, and then the highest index,
+        survives.
+      where: survivor
+      change: |
+        {k3s-require-data-dir}
+        [ -d {etcd-data}/member/wal ] || refuse "no etcd data in $DATA_DIR: this is not the survivor"
+        for server in $SERVERS; do
+          ! is_serving "$server" || refuse "$server serves: the quorum is not lost. If that is an empty new cluster, stop K3s there"
+        done
+        {etcd-disable}
+    - k3s-stop-others
     - do: |
-        On each other server, one at a time, and never on the survivor: move the old database away, and let the server join. The old data must never run again.
-      where: member
-      change: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old && systemctl start k3s
+        Copy the survivor's data, and reset it. The reset runs with the unit's own flags, files and environment, but without a server to join.
+      where: survivor
+      change: "{k3s-reset}"
+    - k3s-rejoin
   verify:
     - k3s-healthy
     - do: Save a snapshot.
-      change: k3s etcd-snapshot save
+      where: survivor
+      change: "{etcd-save}"
   after: |
-    Writes that only the lost servers had acknowledged are gone. Tell the owners. Delete `db.before` and `db.old` when nobody misses anything.
+    Writes that only the lost servers had acknowledged are gone. Tell the owners. Delete `db.before-*` and `db.old-*` below `server` when nobody misses anything.

@@ -26,7 +26,7 @@ runbook:
     - k3s-servers
     - do: Which servers still have their data?
       where: each
-      run: ls -l /var/lib/rancher/k3s/server/db/etcd/member/wal
+      run: ls -l "$DATA_DIR/server/db/etcd/member/wal"
       shows: Files that end in `.wal`.
   decide:
     - see: Enough servers to make a majority have their data.
@@ -42,6 +42,6 @@ runbook:
   mitigate:
     - do: Start the servers that have their data.
       where: member
-      change: systemctl start k3s
+      change: "{etcd-start}"
   verify: [k3s-healthy]
   after: Look at what should have happened meanwhile, such as CronJobs and the renewal of certificates.

@@ -32,7 +32,7 @@ runbook:
     - do: Point kubeconfigs and load balancers at a server that is up.
     - do: Start K3s, if systemd has not done so after 5 s.
       where: member
-      change: systemctl start k3s
+      change: "{etcd-start}"
     - do: |
         Only if its etcd database is damaged, remove the server and let it join again. See `etcd-member-replace`.
   verify: [k3s-healthy]

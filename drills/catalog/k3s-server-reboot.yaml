@@ -37,7 +37,7 @@ runbook:
   mitigate:
     - do: Start K3s, also at each boot.
       where: member
-      change: systemctl enable --now k3s
+      change: "{etcd-start}"
   verify: [k3s-healthy]
   after: |
     Reboot one server at a time. Drain it before (`kubectl drain NODE --ignore-daemonsets --delete-emptydir-data`), uncordon it afterwards, and

@@ -30,10 +30,11 @@ runbook:
     - k3s-servers
     - do: Which snapshots exist?
       where: each
-      run: ls -l --time-style=full-iso /var/lib/rancher/k3s/server/db/snapshots
+      run: ls -l --time-style=full-iso "$DATA_DIR/server/db/snapshots"
+      shows: If `etcd-snapshot-dir` is set, they are there instead.
     - do: Is the token there? The snapshot needs the token of the cluster that saved it.
       where: member
-      run: ls -l /var/lib/rancher/k3s/server/token
+      run: ls -l "$DATA_DIR/server/token"
   decide:
     - see: One server still has its data.
       is: No case for a snapshot. A reset keeps all that this server had.
@@ -47,18 +48,23 @@ runbook:
   mitigate:
     - do: |
         Write down what was done since the snapshot: deployments, certificates, volumes. Kubernetes will know nothing of them.
-    - do: Stop K3s.
-      where: each
-      change: systemctl stop k3s
-    - do: Restore on the server that has the file. Wait for "Managed etcd cluster membership has been reset".
-      where: member
-      change: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
-    - do: Start it.
-      where: member
-      change: systemctl start k3s
-    - do: On each other server, one at a time, move the old database away, and let the server join.
-      where: member
-      change: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old && systemctl start k3s
+    - do: Stop K3s on the server that has the snapshot, also for the next boot. It is the survivor.
+      where: survivor
+      change: |
+        {k3s-require-data-dir}
+        {k3s-require-snapshot}
+        for server in $SERVERS; do
+          ! is_serving "$server" || [ "$ACCEPT_DATA_LOSS" = yes ] ||
+            refuse "$server serves. To discard all changes since the snapshot, set ACCEPT_DATA_LOSS=yes"
+        done
+        {etcd-disable}
+    - k3s-stop-others
+    - do: |
+        Copy the survivor's data, and restore the snapshot. This runs with the unit's own flags, files and environment, but without a server to
+        join and without S3. Download a snapshot from S3 first.
+      where: survivor
+      change: "{k3s-restore}"
+    - k3s-rejoin
   verify: [k3s-healthy]
   after: |
-    Revisions go back too: restart controllers and operators that keep a cache. Delete pods and volumes that Kubernetes no longer knows.
+    Revisions go back too, or jump ahead: restart controllers and operators that keep a cache. Delete pods and volumes that Kubernetes no longer knows.

@@ -23,7 +23,8 @@ runbook:
     seconds nothing can be written.
   first:
     - do: Who leads, and do all standbys follow?
-      run: kubectl exec -n NAMESPACE POD -- patronictl list
+      where: primary
+      run: kubectl exec -n "$NAMESPACE" "$POD" -- patronictl list
       shows: |
         One `Leader`. Each replica is `running` or `streaming` on the same timeline, with a lag of 0. "Maintenance mode" means that Patroni promotes nobody.
     - postgres-standbys
@@ -41,9 +42,14 @@ runbook:
   mitigate:
     - do: |
         Switch over. Never use `pg_promote()` on a server that Patroni manages: it does not hold the lock, and you could get two primaries.
-      change: kubectl exec -n NAMESPACE POD -- patronictl switchover CLUSTER --candidate STANDBY --force
+      where: old-primary
+      change: |
+        is_primary || refuse "{joiner} is not the primary"
+        streams_to "{source}" || refuse "{source} does not stream from it"
+        kubectl exec -n "$NAMESPACE" "$POD" -- patronictl switchover "${CLUSTER:?}" --candidate "{source}" --force
   verify:
     - do: The candidate leads on the next timeline, and the old primary follows.
-      run: kubectl exec -n NAMESPACE POD -- patronictl list
+      where: primary
+      run: kubectl exec -n "$NAMESPACE" "$POD" -- patronictl list
     - postgres-healthy
   after: If the old primary had more than its standby had received, Patroni rewinds it or copies it again. That takes time.

@@ -57,7 +57,9 @@ runbook:
     - do: Send reads that must see their own writes to the primary, and take the standby out of the readers' pool.
     - do: End the query that holds the replay back.
       where: standby
-      change: '{psql} -c "SELECT pg_terminate_backend(PID)"'
+      change: |
+        is_standby || refuse "this server is no standby"
+        {psql} -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = ${QUERY_PID:?} AND backend_type = 'client backend'"
   verify: [postgres-standbys]
   after: |
     Choose the largest lag that readers can bear, and let the pool remove a standby above it. `synchronous_commit = remote_apply` makes each commit

@@ -44,8 +44,10 @@ runbook:
         Make space outside the data directory: old journals, dumps. Or enlarge the file system. Never delete anything below `pg_wal`, and never run
         `pg_resetwal`: that is acknowledged data.
       where: primary
-      change: journalctl --vacuum-size=200M
-    - do: Start the server. It replays its log by itself.
+      change: |
+        df --output=pcent /var/log | grep -qE '9[0-9]%|100%' || refuse "the journal is not on a full disk: make space elsewhere"
+        journalctl --vacuum-size=200M
+    - do: Start the server, unless a standby was promoted meanwhile. It replays its log by itself.
       where: primary
       change: "{postgres-start}"
     - do: If no space can be made within minutes, promote the standby instead. See `postgres-failover`.

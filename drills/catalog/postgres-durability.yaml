@@ -108,7 +108,8 @@ runbook:
     - do: Set the level for the transactions that matter, not for all.
       where: primary
       change: |
-        {psql} -c "ALTER ROLE ROLE SET synchronous_commit = 'on'"
+        is_primary || refuse "this server is not the primary"
+        {psql} -c "ALTER ROLE \"${DB_ROLE:?}\" SET synchronous_commit = 'on'"
   verify: [postgres-standbys, postgres-waiting]
   after: |
     Rehearse a failover at the level that you chose. The number of missing writes must be 0, not small. An acknowledgement with a warning

@@ -36,17 +36,17 @@ runbook:
     - postgres-no-space
   mitigate:
     - do: |
-        First make sure that the old primary stays off: stop it, switch its machine off, or block its clients. If it still runs somewhere after the
-        promotion, you have a split brain.
-      where: primary
-      change: "{postgres-stop}"
+        Stop the old primary, also for the next boot. If you cannot reach its machine, switch it off and go on; paste this block when it is back,
+        before clients can reach it. If it runs anywhere after the promotion, you have a split brain.
+      where: old-primary
+      change: "{postgres-fence}"
     - do: Promote the standby with the highest `received`. This cannot be undone.
-      where: standby
-      change: '{psql} -c "SELECT pg_promote()" -c "CHECKPOINT"'
-      shows: "`t` means that it is the primary now. Without the checkpoint, `pg_rewind` may take it for the old primary's standby."
+      where: new-primary
+      change: "{postgres-promote}"
     - do: |
-        Point the clients at it. With all hosts in the URL and `target_session_attrs=read-write` (JDBC: `targetServerType=primary`) they find it by
-        themselves.
+        Point the clients at it; its `pg_hba.conf` must admit them. With all hosts in the URL and
+        `target_session_attrs=read-write` (JDBC: `targetServerType=primary`) they find it by themselves. The outage is over. The next steps
+        bring the redundancy back.
     - postgres-keep-copy
     - postgres-rejoin
   verify: [postgres-healthy, postgres-write]

@@ -37,19 +37,21 @@ runbook:
       do: Copy it again with the steps below.
     - see: A slot without a standby keeps more WAL than the disk can hold.
       is: The primary is about to stop.
-      do: Drop the slot now. The standby must be copied anyway.
+      do: Drop the slot now, with `SELECT pg_drop_replication_slot('NAME')`. The standby must be copied anyway.
   mitigate:
-    - do: Drop the slot only if the primary's disk is about to fill.
-      where: primary
-      change: |
-        {psql} -c "SELECT pg_drop_replication_slot('SLOT')"
+    - do: Stop what is left of the standby, also for the next boot. Check its disk, because a copy to a dying disk is wasted.
+      where: standby
+      change: "{postgres-retire-standby}"
     - do: |
-        Copy the server into a new folder, and put it in place when it is complete. `--max-rate` protects the clients. Check the disk first: a copy
-        to a dying disk is wasted.
+        Let it replicate from the primary. This creates a role with `REPL_PASSWORD`, and its line in `pg_hba.conf`. Set `SLOT` to the standby's
+        old slot, which otherwise keeps WAL for ever; a slot that is missing or `lost` is created.
+      where: primary
+      change: "{postgres-admit}"
+    - do: Keep what is left of its data, and copy the primary's in its place.
       where: standby
       change: "{postgres-basebackup}"
-    - do: Start the standby.
+    - do: Start it as a standby.
       where: standby
-      change: "{postgres-start}"
+      change: "{postgres-start-standby}"
   verify: [postgres-healthy, postgres-slots]
   after: Limit the WAL that a slot can keep with `max_slot_wal_keep_size`, so that a dead standby never stops the primary.

@@ -47,7 +47,8 @@ runbook:
     - do: If there is a second standby, let commits wait for whichever answers first.
       where: primary
       change: |
-        {psql} -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (NEAR, FAR)'" -c "SELECT pg_reload_conf()"
+        [ "$(run_sql "SELECT count(*) > 1 FROM pg_stat_replication WHERE state = 'streaming'")" = t ] || refuse "no second standby streams"
+        {psql} -c "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'" -c "SELECT pg_reload_conf()"
     - do: |
         Without one, let unimportant transactions not wait: `SET LOCAL synchronous_commit = local`. They can be lost with the primary. Several
         writes in one transaction wait only once.

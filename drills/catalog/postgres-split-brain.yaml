@@ -46,17 +46,16 @@ runbook:
       do: Keep that server. The promoted one loses.
   mitigate:
     - do: |
-        Keep clients away from the losing side at once: each second adds rows to reconcile. Do not stop it in haste, and rewind nothing yet. This
-        makes new transactions read-only, and ends the open ones.
-      where: member
-      change: |
-        {psql} -c "ALTER SYSTEM SET default_transaction_read_only = on" -c "SELECT pg_reload_conf()" -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()"
-    - do: Save the rows that only the losing side has. Tables with a time or a sequence show them quickest.
-      where: member
+        Keep clients away from the losing side at once: each second adds rows to reconcile. This makes new transactions read-only, and ends the
+        open ones. Either server can be the loser, whichever was promoted.
+      where: loser
+      change: "{postgres-read-only}"
+    - do: Save the losing side's rows in a form that you can read.
+      where: loser
       change: "{postgres-dump}"
-    - do: Stop the losing side.
-      where: member
-      change: "{postgres-stop}"
+    - do: Stop the losing side, also for the next boot. The steps after this one need the network between both servers.
+      where: loser
+      change: "{postgres-fence}"
     - postgres-keep-copy
     - postgres-rejoin
     - do: |
@@ -64,5 +63,4 @@ runbook:
         gave out.
   verify: [postgres-healthy, postgres-write]
   after: |
-    Reset `default_transaction_read_only` if it came back with the configuration. Then close the gap: something must stop or isolate the old
-    primary before a standby is promoted. PostgreSQL itself does not do that.
+    Close the gap: something must stop or isolate the old primary before a standby is promoted. PostgreSQL itself does not do that.

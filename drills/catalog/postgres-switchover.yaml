@@ -31,29 +31,26 @@ runbook:
     - see: No standby streams, or it is far behind.
       is: It would lose writes.
       do: Do not start. Wait, or repair the standby. See `postgres-replica-rebuild`.
-    - see: After the shutdown, the standby has received less than the primary's last checkpoint.
+    - see: After the shutdown, step 2 says that the standby lacks the end of the WAL.
       is: The shutdown did not send everything.
-      do: Start the old primary again. Nothing is lost by that.
+      do: |
+        Promote nobody. On the old primary, delete `standby.signal` and the line `disabled` of `start.conf`, and start it. Nothing is lost by that.
     - postgres-two-primaries
   mitigate:
-    - do: Write a checkpoint first, so that the shutdown is short.
-      where: primary
-      change: '{psql} -c "CHECKPOINT"'
-    - do: Stop the primary in order. Never use the mode `immediate`, which sends nothing to the standby.
-      where: primary
-      change: "{postgres-stop}"
-    - do: Where does the old primary's log end?
-      where: primary
-      run: "{postgres-control} | grep -E 'cluster state|checkpoint location'"
-      shows: "The state must be `shut down`. The standby must have received at least the checkpoint location."
-    - postgres-received
-    - do: Promote the standby.
-      where: standby
-      change: '{psql} -c "SELECT pg_promote()"'
     - do: |
-        Start the old primary as a standby: create `standby.signal`, set `primary_conninfo` and `primary_slot_name`. It needs no rewind, because it has
-        nothing that the new primary lacks.
-      where: member
+        Stop the primary in order, also for the next boot, and mark its data as a standby's. A checkpoint first keeps the shutdown short. Never
+        use the mode `immediate`, which sends nothing to the standby.
+      where: old-primary
+      change: "{postgres-hand-over}"
+    - do: Promote the standby, if it has the old primary's WAL up to the shutdown.
+      where: new-primary
+      change: "{postgres-take-over}"
+    - do: |
+        Let the old primary replicate from the new one. This creates a role with `REPL_PASSWORD`, and its line in `pg_hba.conf`.
+      where: new-primary
+      change: "{postgres-admit}"
+    - do: Start the old primary as a standby. It needs no rewind, because it has nothing that the new primary lacks.
+      where: old-primary
       change: "{postgres-follow}"
   verify: [postgres-healthy, postgres-write]
   after: Compare the settings of both servers, such as `max_connections`, `synchronous_standby_names` and `archive_command`.

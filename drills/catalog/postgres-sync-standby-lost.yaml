@@ -44,12 +44,15 @@ runbook:
     - do: |
         Start the standby. The waiting commits then end by themselves, with their full guarantee. This is the answer if it takes minutes.
       where: standby
-      change: "{postgres-start}"
+      change: "{postgres-start-standby}"
     - do: |
         Only if writes must continue without it, and the owner of the data agrees: wait for no standby. All waiting commits succeed at once. From
         then on, a loss of the primary loses acknowledged writes.
       where: primary
       change: |
+        is_primary || refuse "this server is not the primary"
+        ! streams_to "{joiner}" || refuse "{joiner} is back: this step is not needed"
+        [ "$ACCEPT_DATA_LOSS" = yes ] || refuse "this gives up the second copy of each commit: set ACCEPT_DATA_LOSS=yes"
         {psql} -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c "SELECT pg_reload_conf()"
     - do: |
         Do not cancel the waiting sessions. Each cancelled commit becomes visible and is reported as a success, with a warning that few programs

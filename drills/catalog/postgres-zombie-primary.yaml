@@ -45,9 +45,9 @@ runbook:
       is: The failover lost what the standby had not received.
       do: See `postgres-failover`, last section.
   mitigate:
-    - do: Stop the old primary. Each second of it adds rows that will be lost.
-      where: member
-      change: "{postgres-stop}"
+    - do: Stop the old primary, also for the next boot. Each second of it adds rows that will be lost.
+      where: old-primary
+      change: "{postgres-fence}"
     - postgres-keep-copy
     - postgres-rejoin
   verify: [postgres-healthy]

@@ -64,7 +64,7 @@ final class RehearsalOnServersTest {
         assertThat(done.exit()).as(done.err() + done.out()).isZero();
         assertThat(done.out())
                 .containsPattern("(?s)systemctl show k3s.*\nActiveState=")
-                .containsPattern("(?s)Verify\n\\$ etcdctl endpoint health\n.*(successfully committed proposal.*){3}");
+                .containsPattern("(?s)Verify\n.*\netcdctl endpoint health\n.*(successfully committed proposal.*){3}");
     }
 
     private static void ssh(String node, String script, File input) throws IOException, InterruptedException {

@@ -89,7 +89,8 @@ public final class GuidedRehearsal {
 
     private void mitigate(List<PageStep> page, Map<String, String> roles) throws InterruptedException {
         Instant began = Instant.now();
-        println("\nThe fault is active. Follow the runbook from here.");
+        println("\nThe fault is active. Follow the runbook from here. Its variables are:\n");
+        runner.variables(roles).forEach(line -> println("  " + line));
         for (PageStep step : page) {
             if (!step.command().verifies()) {
                 offer(step, roles);
@@ -112,9 +113,9 @@ public final class GuidedRehearsal {
         }
         Terminal terminal = context.terminal();
         println("\n" + PageProse.format(step.text()) + "\n");
-        PageCommandRunner.text(step.command(), roles)
+        runner.text(step.command(), roles)
                 .lines()
-                .forEach(line -> println(terminal.errStyle().strong("  $ " + line)));
+                .forEach(line -> println(terminal.errStyle().strong("  " + line)));
         String answer = Objects.requireNonNullElse(
                 new TerminalPrompt(context).ask("Enter runs it, s skips it, q ends the rehearsal: "), "q");
         if (answer.equals("q")) {

@@ -18,18 +18,21 @@ public final class PageCommandRunner {
 
     private static final Duration DEADLINE = Duration.ofSeconds(15);
 
-    /** An etcd member without a quorum takes half a minute to stop. */
-    private static final Duration CHANGE_DEADLINE = Duration.ofSeconds(60);
+    /** Longer than the longest wait in a block. */
+    private static final Duration CHANGE_DEADLINE = Duration.ofMinutes(6);
 
-    private static final Pattern MEMBER = Pattern.compile("\\b(?:[mp][123]\\b|198\\.18\\.1\\.[123](?=:2379/))");
+    /** The name of a server, or its address. The list of all endpoints stays as it is. */
+    private static final Pattern MEMBER =
+            Pattern.compile("\\b(?:[mp][123]\\b|198\\.18\\.1\\.(2?)([123])(?=:2379/|\\s))");
 
-    private static final Pattern POSTGRES = Pattern.compile("psql|pg_|\\bp[12]\\b");
+    private static final Pattern POSTGRES = Pattern.compile("psql|\\bpg_|\\bp[12]\\b");
 
     private static final int KILLED = 124;
 
     private final CliContext context;
     private final Lab lab;
     private final String setup;
+    private final boolean postgres;
 
     /**
      * @param context the state folder, terminal, environment and arguments
@@ -40,6 +43,8 @@ public final class PageCommandRunner {
         this.context = context;
         this.lab = lab;
         this.setup = PageCommand.setup(page);
+        this.postgres = page.stream()
+                .anyMatch(command -> POSTGRES.matcher(command.text()).find());
     }
 
     /**
@@ -47,15 +52,19 @@ public final class PageCommandRunner {
      *
      * @param command the command
      * @param roles the servers that have the roles of m1, m2, p1 and p2 on the page at this moment
-     * @return its exit code and output; exit code 124 if it was killed after 15 s, or after 60 s if it changes the cluster
+     * @return its exit code and output; exit code 124 if it was killed after 15 s, or after 6 minutes if it changes the cluster
      */
     public Shell.Result run(PageCommand command, Map<String, String> roles) throws InterruptedException {
-        String text = text(command, roles);
-        ShellCommand script =
-                ShellCommand.of("env", "MUSTER_STATE_HOME=" + context.state().path(), "sh", "-c", setup + text);
+        Map<String, String> servers = servers(command, roles);
+        ShellCommand script = ShellCommand.of(
+                "env",
+                "MUSTER_STATE_HOME=" + context.state().path(),
+                "sh",
+                "-c",
+                rename(setup + command.text(), servers));
         List<Shell.Result> results = new ArrayList<>();
         for (String node : nodes(command)) {
-            results.add(run(roles.getOrDefault(node, node), script, command.changes() ? CHANGE_DEADLINE : DEADLINE));
+            results.add(run(servers.getOrDefault(node, node), script, command.changes() ? CHANGE_DEADLINE : DEADLINE));
         }
         return results.size() == 1
                 ? results.getFirst()
@@ -66,11 +75,33 @@ public final class PageCommandRunner {
     }
 
     /** Returns the command with the servers that have the page's roles. */
-    static String text(PageCommand command, Map<String, String> roles) {
-        return MEMBER.matcher(command.text())
-                .replaceAll(name -> name.group().startsWith("198")
-                        ? "198.18.1." + roles.getOrDefault("m1", "m1").substring(1)
-                        : roles.getOrDefault(name.group(), name.group()));
+    String text(PageCommand command, Map<String, String> roles) {
+        return rename(command.text(), servers(command, roles));
+    }
+
+    /** Returns the variables of the page, without its functions, with the servers that have the page's roles. */
+    List<String> variables(Map<String, String> roles) {
+        return rename(setup, roles)
+                .lines()
+                .filter(line -> line.startsWith("export "))
+                .toList();
+    }
+
+    /** On a page that promotes p2, p2 is the primary when the recovery is verified. */
+    private Map<String, String> servers(PageCommand command, Map<String, String> roles) {
+        boolean promoted =
+                command.verifies() && (setup.contains("export NEW_PRIMARY=") || setup.contains("export WINNER="));
+        return promoted ? Map.of("p1", roles.getOrDefault("p2", "p2"), "p2", roles.getOrDefault("p1", "p1")) : roles;
+    }
+
+    private static String rename(String text, Map<String, String> roles) {
+        return MEMBER.matcher(text).replaceAll(found -> {
+            if (found.group(2) == null) {
+                return roles.getOrDefault(found.group(), found.group());
+            }
+            String name = (found.group(1).isEmpty() ? "m" : "p") + found.group(2);
+            return "198.18.1." + found.group(1) + roles.getOrDefault(name, name).substring(1);
+        });
     }
 
     private Shell.Result run(String member, ShellCommand script, Duration deadline) throws InterruptedException {
@@ -80,14 +111,14 @@ public final class PageCommandRunner {
                 : new Shell.Result(KILLED, result.shell().out(), result.shell().err());
     }
 
-    private static List<String> nodes(PageCommand command) {
-        boolean postgres = POSTGRES.matcher(command.text()).find();
+    private List<String> nodes(PageCommand command) {
         return switch (command.where()) {
-            case PRIMARY -> List.of("p1");
-            case STANDBY -> List.of("p2");
+            case PRIMARY, OLD_PRIMARY, LOSER -> List.of("p1");
+            case STANDBY, NEW_PRIMARY, WINNER -> List.of("p2");
             case MEMBER -> List.of(postgres ? "p1" : "m1");
             case EACH -> postgres ? List.of("p1", "p2") : List.of("m1");
-            case ANY -> List.of("m2");
+            case OTHERS -> List.of("m1", "m3");
+            case ANY, SURVIVOR -> List.of(postgres ? "p2" : "m2");
         };
     }
 }

@@ -3,6 +3,7 @@ package muster.cli.rehearsal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.cli.context.CliError;
@@ -24,6 +25,9 @@ public final class SitePageServers implements PageServers {
 
     /** As for ssh, which an operator would use. */
     private static final int UNREACHABLE = 255;
+
+    private static final Pattern ROLES =
+            Pattern.compile("(?m)^export (MEMBER|SURVIVOR|(?:OLD_|NEW_)?PRIMARY|STANDBY|WINNER|LOSER)=(?= )");
 
     private final OpenCluster cluster;
     private final List<PageCommand> page;
@@ -113,17 +117,24 @@ public final class SitePageServers implements PageServers {
     }
 
     private static List<String> places(PageCommand command, List<String> nodes) {
+        List<String> first = List.of(nodes.getFirst());
+        List<String> second = List.of(nodes.get(Math.min(1, nodes.size() - 1)));
         return switch (command.where()) {
-            case MEMBER, PRIMARY -> List.of(nodes.getFirst());
-            case STANDBY -> List.of(nodes.get(Math.min(1, nodes.size() - 1)));
+            case MEMBER, PRIMARY -> first;
+            case STANDBY -> second;
+            // After the recovery, the nodes begin with the server that was promoted.
+            case OLD_PRIMARY, LOSER -> command.verifies() ? second : first;
+            case NEW_PRIMARY, WINNER -> command.verifies() ? first : second;
             case EACH -> nodes.stream().sorted().toList();
-            case ANY -> List.of(nodes.getLast());
+            case OTHERS -> nodes.subList(0, nodes.size() - 1);
+            case ANY, SURVIVOR -> List.of(nodes.getLast());
         };
     }
 
     private Shell.Result run(String node, PageCommand command) throws InterruptedException {
-        // The user postgres cannot read root's directory, and every command would say so.
-        String text = "cd /\n" + PageCommand.setup(page) + command.text();
+        // The node was chosen by the role that the block names, so it is the value of that role's variable.
+        String setup = ROLES.matcher(PageCommand.setup(page)).replaceAll("export $1=\"\\$(hostname)\"");
+        String text = setup + command.text();
         try {
             return cluster.site()
                     .shell(node)

@@ -6,6 +6,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.pages.decision.RunOptions;
+import muster.pages.runbook.PageBlocks;
 import muster.pages.runbook.SiteKind;
 import muster.sites.DrillGroup;
 
@@ -118,8 +119,11 @@ public final class DrillScreen {
     private static void runbook(StringBuilder screen, Drill drill) {
         Runbook runbook = drill.runbook();
         add(screen, "pager", runbook.pager());
-        SiteKind kind = SiteKind.defaultFor(drill);
-        steps(screen, "first", runbook.first(), kind);
+        PageBlocks blocks = new PageBlocks(drill, SiteKind.defaultFor(drill));
+        for (RunbookStep step : runbook.first()) {
+            add(screen, "first", step.action());
+            command(screen, blocks.command(PageBlocks.Part.first, step));
+        }
         runbook.decide()
                 .forEach(row -> add(
                         screen,
@@ -127,19 +131,13 @@ public final class DrillScreen {
                         row.see().isEmpty()
                                 ? row.action()
                                 : "%s → %s → %s".formatted(row.see().strip(), row.cause(), row.action())));
-        steps(screen, "mitigate", runbook.mitigate(), kind);
-        steps(screen, "verify", runbook.verify(), kind);
+        // These commands are safe only with the variables and guards of the page.
+        runbook.mitigate().forEach(step -> add(screen, "mitigate", step.action()));
+        runbook.verify().forEach(step -> add(screen, "verify", step.action()));
         if (!runbook.after().isEmpty()) {
             add(screen, "after", runbook.after());
         }
         add(screen, "page", "muster runbook " + drill.name());
-    }
-
-    private static void steps(StringBuilder screen, String label, List<RunbookStep> steps, SiteKind kind) {
-        for (RunbookStep step : steps) {
-            add(screen, label, step.action());
-            command(screen, kind.command(step));
-        }
     }
 
     /** Adds a command, which is never wrapped, so that it can be copied. */

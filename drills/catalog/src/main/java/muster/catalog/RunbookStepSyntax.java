@@ -29,8 +29,15 @@ final class RunbookStepSyntax {
                             new Keyword.WithoutValue<>("member", "The server of the affected member.", Where.MEMBER),
                             new Keyword.WithoutValue<>(
                                     "primary", "The server of the PostgreSQL primary.", Where.PRIMARY),
+                            new Keyword.WithoutValue<>("standby", "The server of a PostgreSQL standby.", Where.STANDBY),
                             new Keyword.WithoutValue<>(
-                                    "standby", "The server of a PostgreSQL standby.", Where.STANDBY))),
+                                    "old-primary", "The primary that a standby replaces.", Where.OLD_PRIMARY),
+                            new Keyword.WithoutValue<>(
+                                    "new-primary", "The standby that is promoted.", Where.NEW_PRIMARY),
+                            new Keyword.WithoutValue<>("loser", "The losing primary of a split brain.", Where.LOSER),
+                            new Keyword.WithoutValue<>("winner", "The winning primary of a split brain.", Where.WINNER),
+                            new Keyword.WithoutValue<>("survivor", "The etcd server that others join.", Where.SURVIVOR),
+                            new Keyword.WithoutValue<>("others", "Each server but the survivor.", Where.OTHERS))),
             Optional.of(Where.ANY));
 
     private static final Field<String> RUN =

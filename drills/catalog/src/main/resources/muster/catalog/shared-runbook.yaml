@@ -12,7 +12,7 @@ steps:
       shows: |
         "successfully committed proposal" needs a quorum. If no member says it, there is none: see `etcd-quorum-loss`.
   etcd-alarms:
-    - do: Read the alarms before you restart anything. K3s disarms them when it starts.
+    - do: Read the alarms before you restart anything. K3s disarms the `NOSPACE` alarm of its own member when it starts.
       run: etcdctl alarm list
       shows: |
         No output means no alarm. `NOSPACE` stops all writes; `CORRUPT` means that members have different data. "context deadline exceeded"
@@ -43,6 +43,8 @@ steps:
       run: "{etcd-metrics} | grep -E '^etcd_server_(has_leader|is_leader|leader_changes_seen_total) '"
       shows: "`has_leader 0` on one server only: that server is cut off. `leader_changes_seen_total` must not rise."
   etcd-healthy:
+    - do: Every server serves. This waits up to three minutes for each.
+      run: "{etcd-serving}"
     - do: Every voter answers, names the same leader in the same term, and the indexes are close together.
       run: etcdctl endpoint status -w table
       shows: The table has one line for each member. `ERRORS` is empty.
@@ -74,8 +76,11 @@ steps:
         `status=9/KILL`: killed from outside, or by the kernel for lack of memory. `leaderelection lost`: etcd was too slow, and K3s ended
         itself. `no space left on device`: see `etcd-disk-full`.
   k3s-nodes:
-    - do: Ask a server that is up for the nodes. Repeat this with each server's address.
-      run: kubectl --server https://SERVER:6443 get nodes -o wide
+    - do: Ask each server for the nodes.
+      run: |
+        for server in $SERVERS; do
+          echo "$server:"; kubectl --server "https://$server:$API_PORT" --request-timeout 5s get nodes -o wide
+        done
       shows: |
         `connection refused` from one address only: that server is down, and the cluster is well. `NotReady` comes 40 s to 55 s after a node
         is lost.
@@ -84,13 +89,15 @@ steps:
       run: kubectl get lease -n kube-system kube-scheduler kube-controller-manager -o custom-columns=NAME:.metadata.name,HOLDER:.spec.holderIdentity,RENEWED:.spec.renewTime,CHANGES:.spec.leaseTransitions
       shows: A holder renews every 2 s. A renewal that is older belongs to a holder that is gone or slow.
   k3s-healthy:
+    - do: Every server serves, and all belong to one cluster. This waits up to three minutes for each.
+      run: "{etcd-serving}"
     - do: All nodes are Ready.
-      run: kubectl get nodes
+      run: kubectl wait --for=condition=Ready nodes --all --timeout=180s
     - do: Every etcd member votes, and all of them have one leader.
       run: etcdctl endpoint status -w table
       shows: The table has one line for each server. All have the same `RAFT TERM`, and `IS LEARNER` is false.
     - do: One write goes through.
-      change: kubectl create configmap write-probe -n default && kubectl delete configmap write-probe -n default
+      change: "{write-probe}"
   postgres-roles:
     - do: Ask each server by itself, not a proxy. Which one is the primary?
       where: each
@@ -152,31 +159,57 @@ steps:
       run: |
         {psql} -c "SELECT application_name, state, sync_state, pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn) AS bytes_behind FROM pg_stat_replication"
       shows: Each standby has a line with `streaming`, and `bytes_behind` falls to near 0.
-    - do: The standby follows on the primary's timeline.
+    - do: The other server is a standby, and follows on the primary's timeline.
       where: standby
-      run: '{psql} -c "SELECT status, received_tli AS timeline FROM pg_stat_wal_receiver"'
+      run: |
+        is_standby || refuse "this server is no standby"
+        wait_until 60 is_streaming || refuse "it does not stream"
+        {psql} -c "SELECT status, received_tli AS timeline FROM pg_stat_wal_receiver"
   postgres-write:
     - do: One write goes through. It writes a message to the WAL and touches no table.
       where: primary
-      change: |
-        {psql} -c "SELECT pg_logical_emit_message(true, 'probe', 'ok')"
+      change: "{postgres-probe}"
   postgres-keep-copy:
-    - do: |
-        Keep a copy of the old primary's data directory before anything changes it. What it had acknowledged and never sent is there and
-        nowhere else.
-      where: member
+    - do: Keep a copy of the stopped server's data. What it had acknowledged and never sent is there and nowhere else.
+      where: old-primary
       change: "{postgres-copy}"
   postgres-rejoin:
     - do: |
-        Rewind the old primary while it is stopped. This needs `wal_log_hints` or data checksums, and all WAL since the fork; otherwise copy
-        the server again with `pg_basebackup`.
-      where: member
-      change: "{postgres-rewind}"
+        Let the stopped server replicate from the primary. This creates a role with `REPL_PASSWORD`, its line in `pg_hba.conf`, and the slot. A
+        primary that listens only on `localhost`, as Debian's does at first, is restarted. Do this only when the stopped server's machine is
+        there: a slot without a standby fills the disk.
+      where: new-primary
+      change: "{postgres-admit}"
     - do: |
-        `pg_rewind` copies the other server's configuration files if they are in the data directory: restore your own. Create
-        `standby.signal`, set `primary_conninfo` and `primary_slot_name`, and only then start it. Without them it is a second primary.
-      where: member
+        Rewind the stopped server. `pg_rewind` needs `wal_log_hints` or data checksums, and all WAL since the last common checkpoint
+        (`wal_keep_size`). Without them, as with Debian's defaults, the block copies all data with `pg_basebackup`.
+      where: old-primary
+      change: "{postgres-rewind}"
+    - do: Start it as a standby.
+      where: old-primary
       change: "{postgres-follow}"
+      shows: A further standby may still follow the wrong server. Copy it again, with a `SLOT` of its own. See `postgres-replica-rebuild`.
+  k3s-rejoin:
+    - do: Start the survivor. Writes work again, with one voter that tolerates nothing.
+      where: survivor
+      change: |
+        [ -e "$DATA_DIR/server/db/reset-flag" ] || refuse "this server was not reset, or was started since"
+        {etcd-start}
+        wait_until 300 is_serving 127.0.0.1 || refuse "it does not serve yet: read journalctl -u k3s -n 50"
+    - do: |
+        Let the other servers join, one at a time. Their old data is moved away, and must never run again. On a reinstalled machine, install K3s
+        with `INSTALL_K3S_SKIP_START=true` first, and set `JOIN_TOKEN`.
+      where: others
+      change: "{k3s-join}"
+  k3s-stop-others:
+    - do: Stop K3s on the other servers, also for the next boot. One that runs would be a second cluster.
+      where: others
+      change: |
+        ! port_open "$SURVIVOR" 2380 || refuse "$SURVIVOR runs: this step follows the first one, before the reset"
+        if is_serving 127.0.0.1 && [ "$ACCEPT_DATA_LOSS" != yes ]; then
+          refuse "this server serves. To discard what it has, set ACCEPT_DATA_LOSS=yes"
+        fi
+        {etcd-disable}
 decisions:
   etcd-one-down:
     - see: One member does not answer. The others name one leader in one term.

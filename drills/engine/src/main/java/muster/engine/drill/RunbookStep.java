@@ -22,7 +22,19 @@ public record RunbookStep(String action, Where where, String command, boolean ch
         /** The server of the PostgreSQL primary. */
         PRIMARY,
         /** The server of a PostgreSQL standby. */
-        STANDBY
+        STANDBY,
+        /** The PostgreSQL primary that a standby replaces. */
+        OLD_PRIMARY,
+        /** The PostgreSQL standby that is promoted. */
+        NEW_PRIMARY,
+        /** The primary of a split brain whose own writes are discarded. */
+        LOSER,
+        /** The primary of a split brain that stays. */
+        WINNER,
+        /** The server of an etcd member that keeps its data, and that others join. */
+        SURVIVOR,
+        /** Each server but the survivor, one after the other. */
+        OTHERS
     }
 
     /** Creates a step without a command. */

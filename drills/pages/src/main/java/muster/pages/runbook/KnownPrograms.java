@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The programs that the pages use, and the subcommands of those that have some. It finds mistyped commands. */
 final class KnownPrograms {
@@ -14,7 +17,20 @@ final class KnownPrograms {
     private static final Set<String> PROGRAMS = words("""
             apt awk cat cp curl cut date df du export grep head ip journalctl ls lsof mkdir mv nft openssl patronictl pg_basebackup pg_controldata
             pg_ctl pg_ctlcluster pg_dump pg_isready pg_lsclusters pg_rewind pg_waldump ping ps psql rm sed sh sleep sort ss ssh tail tcpdump
-            timedatectl timeout uniq uptime wc""");
+            timedatectl timeout uniq uptime wc bash cd chmod cksum echo env exit find getent gzip hostname kill nsenter pg_dumpall pgrep printf
+            return set shift sync test touch tr trap umask unset . : [""");
+
+    /** The words of the shell after which a command follows. */
+    private static final Set<String> KEYWORDS = words("! ( { do elif else if then until while");
+
+    /** The words of the shell that begin no command. */
+    private static final Set<String> NO_COMMAND = words(") } done fi for");
+
+    private static final Pattern FUNCTION = Pattern.compile("(?m)^(\\w+)\\(\\) \\{");
+
+    private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\((?:[^()]|\\([^()]*\\))*\\)|\\$\\{[^{}]*}");
+
+    private static final Pattern HERE_DOCUMENT = Pattern.compile("<<'?(\\w+)'?$");
 
     private static final Map<String, Set<String>> SUBCOMMANDS = Map.of(
             "etcdctl",
@@ -38,18 +54,50 @@ final class KnownPrograms {
 
     /** Options that are followed by their value. */
     private static final Set<String> VALUED =
-            Set.of("-n", "--namespace", "--server", "--context", "--kubeconfig", "-c");
+            words("-n --namespace --server --context --kubeconfig -c --request-timeout --tls-server-name");
 
     private static final Pattern QUOTED = Pattern.compile("(?s)'[^']*'|\"(?:\\\\.|[^\"\\\\])*\"");
 
     private static final Pattern SEPARATOR = Pattern.compile("\\|\\||&&|[|;\\n]");
 
-    private KnownPrograms() {}
+    private final Set<String> functions;
 
-    /** Returns the first unknown program or subcommand of a line, with the program's name; empty if all are known. */
-    static Optional<String> unknownIn(String line) {
-        // A quoted text becomes one word, so that its spaces and separators do not count.
-        String plain = QUOTED.matcher(line).replaceAll("QUOTED").replaceAll("(^|\\s)#.*", "");
+    /** @param page the page, whose own functions are known too */
+    KnownPrograms(String page) {
+        functions = FUNCTION.matcher(page).results().map(name -> name.group(1)).collect(Collectors.toSet());
+    }
+
+    /** Returns the first unknown program or subcommand of each command of a block, by its line from 0. */
+    Map<Integer, String> unknownIn(String block) {
+        Map<Integer, String> unknown = new TreeMap<>();
+        List<String> lines = block.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            int first = i;
+            StringBuilder command = new StringBuilder(lines.get(i));
+            while (i + 1 < lines.size()
+                    && (lines.get(i).endsWith("\\") || plain(command).contains("$("))) {
+                command.append(' ').append(lines.get(++i));
+            }
+            unknownInCommand(plain(command)).ifPresent(name -> unknown.put(first, name));
+            Matcher document = HERE_DOCUMENT.matcher(command);
+            if (document.find()) {
+                i += Math.max(0, lines.subList(i, lines.size()).indexOf(document.group(1)));
+            }
+        }
+        return unknown;
+    }
+
+    /** Makes one word of each quoted text and substitution, so that its spaces and separators do not count. */
+    private static String plain(CharSequence command) {
+        String text = FUNCTION.matcher(command).replaceAll("{").replace("\\ ", " ");
+        text = text.replaceAll("^\\s*#.*|  # .*", "");
+        for (int depth = 0; depth < 3; depth++) {
+            text = SUBSTITUTION.matcher(text).replaceAll("QUOTED");
+        }
+        return QUOTED.matcher(text).replaceAll("QUOTED").replaceAll("(^|\\s)#.*", "");
+    }
+
+    private Optional<String> unknownInCommand(String plain) {
         return SEPARATOR
                 .splitAsStream(plain)
                 .map(command -> List.of(command.strip().split("\\s+")))
@@ -59,11 +107,16 @@ final class KnownPrograms {
                 .findFirst();
     }
 
-    private static Optional<String> unknown(List<String> command) {
+    private Optional<String> unknown(List<String> command) {
         String program = command.getFirst().replaceAll(".*/", "");
         Set<String> verbs = SUBCOMMANDS.get(program);
         if (verbs == null) {
-            return PROGRAMS.contains(program) ? Optional.empty() : Optional.of(program);
+            boolean known = PROGRAMS.contains(program)
+                    || functions.contains(program)
+                    || NO_COMMAND.contains(program)
+                    || program.equals("QUOTED")
+                    || program.startsWith("$");
+            return known ? Optional.empty() : Optional.of(program);
         }
         List<String> words = new ArrayList<>();
         for (int i = 1; i < command.size(); i++) {
@@ -83,10 +136,11 @@ final class KnownPrograms {
                 : Optional.empty();
     }
 
-    /** Removes variables and {@code runuser -u USER --} from the start of a command. */
+    /** Removes keywords, variables and {@code runuser -u USER --} from the start of a command. */
     private static List<String> withoutPrefix(List<String> command) {
         List<String> rest = command;
-        while (!rest.isEmpty() && rest.getFirst().matches("[A-Z_]+=.*")) {
+        while (!rest.isEmpty()
+                && (KEYWORDS.contains(rest.getFirst()) || rest.getFirst().matches("\\w+=.*"))) {
             rest = rest.subList(1, rest.size());
         }
         boolean other = rest.size() > 4

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import muster.engine.drill.RunbookStep;
+import java.util.stream.Stream;
 import muster.engine.drill.RunbookStep.Where;
 
 /**
@@ -16,15 +16,22 @@ import muster.engine.drill.RunbookStep.Where;
  * @param line the number of its first line, from 1
  * @param section the heading above it
  * @param where the server on which it runs
- * @param changes true if it changes the cluster
- * @param text the command without its heading comment
+ * @param changes true if it writes anything: to the cluster, a file or a probe
+ * @param text the block without its heading comment
  */
 public record PageCommand(int line, String section, Where where, boolean changes, String text) {
 
-    private static final String CHANGES = "changes the cluster";
+    static final String CHANGES = "changes the cluster";
+
+    static final String READS = "only reads";
+
+    /** The first line of the block that sets a page's variables. */
+    static final String SETUP = "# sets variables and functions; in each shell";
 
     private static final Map<Where, String> PLACES = Map.of(
+            Where.ANY, "on any server",
             Where.EACH, "on each server",
+            Where.OTHERS, "on each server but $SURVIVOR",
             Where.MEMBER, "on the affected server",
             Where.PRIMARY, "on the primary",
             Where.STANDBY, "on the standby");
@@ -33,16 +40,17 @@ public record PageCommand(int line, String section, Where where, boolean changes
 
     /** A heading of {@code kubectl}'s columns, such as {@code NODE:.spec.nodeName}, is no example. */
     private static final Pattern EXAMPLE =
-            Pattern.compile("\\b(?:CA\\.crt|HOST[123]|NAMESPACE|NODE|POD|PORT|SERVER[123]?)\\b(?!:\\.)");
+            Pattern.compile("\\b(?:CA\\.crt|HOST[123]|NAMESPACE|NODE|POD|PORT|SERVER[123]?|WORKLOAD_URL)\\b(?!:\\.)");
 
-    /** Returns the comment that precedes a step's command on a page; empty for a reading command that runs anywhere. */
-    static String heading(RunbookStep step) {
-        List<String> parts = new ArrayList<>();
-        if (step.changes()) {
-            parts.add(CHANGES);
-        }
-        Optional.ofNullable(PLACES.get(step.where())).ifPresent(parts::add);
-        return parts.isEmpty() ? "" : "# %s\n".formatted(String.join("; ", parts));
+    /** Names a server in words. */
+    static String place(Where where) {
+        return PLACES.getOrDefault(
+                where, "on the " + where.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    /** Returns whether the PostgreSQL server of this role is a standby before a drill's fault. */
+    public static boolean beginsAsStandby(Where where) {
+        return where == Where.STANDBY || where == Where.NEW_PRIMARY || where == Where.WINNER;
     }
 
     /** Returns the commands of a page, in its order. A block of several lines is one command. */
@@ -90,13 +98,15 @@ public record PageCommand(int line, String section, Where where, boolean changes
     }
 
     private static PageCommand parse(int line, String section, List<String> block) {
-        String first = block.isEmpty() ? "" : block.getFirst().toLowerCase(Locale.ROOT);
-        boolean changes = first.startsWith("# " + CHANGES);
-        Optional<Where> where = PLACES.entrySet().stream()
-                .filter(place -> first.startsWith("# ") && first.endsWith(place.getValue()))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        boolean heading = changes || where.isPresent();
+        String first = block.isEmpty() || !block.getFirst().startsWith("# ") ? "" : block.getFirst();
+        boolean changes = first.startsWith("# " + CHANGES) || first.startsWith("# writes a ");
+        Optional<Where> where = Stream.of(Where.values())
+                .filter(each -> first.endsWith(place(each)))
+                .findFirst()
+                .or(() -> Stream.of(Where.values())
+                        .filter(each -> first.endsWith(" $" + each.name()))
+                        .findFirst());
+        boolean heading = changes || where.isPresent() || first.startsWith("# " + READS);
         return new PageCommand(
                 heading ? line + 1 : line,
                 section,
@@ -117,6 +127,6 @@ public record PageCommand(int line, String section, Where where, boolean changes
 
     /** Returns whether it only sets variables for the commands that follow. */
     public boolean isSetup() {
-        return !text.isEmpty() && text.lines().allMatch(line -> line.startsWith("export "));
+        return text.startsWith(SETUP) || (!text.isEmpty() && text.lines().allMatch(line -> line.startsWith("export ")));
     }
 }

@@ -32,7 +32,11 @@ public record PageStep(List<String> text, PageCommand command) {
             }
             next++;
             if (command.isSetup()) {
-                text.removeIf(line -> !line.startsWith("## "));
+                // The text between the heading and the block only says how to set them.
+                while (!text.isEmpty() && !text.getLast().startsWith("## ")) {
+                    text.removeLast();
+                }
+                text.remove("## Set once");
             } else {
                 steps.add(new PageStep(text, command));
                 text = new ArrayList<>();
@@ -47,7 +51,10 @@ public record PageStep(List<String> text, PageCommand command) {
         for (String line : lines) {
             if (line.startsWith(FENCE)) {
                 output = !output;
-            } else if (!output && !line.startsWith("<!--") && !line.startsWith("# ")) {
+            } else if (!output
+                    && !line.startsWith("<!--")
+                    && !line.matches("</?details>.*")
+                    && !line.startsWith("# ")) {
                 text.add(line);
             }
         }

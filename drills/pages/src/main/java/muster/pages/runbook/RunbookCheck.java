@@ -12,11 +12,11 @@ import muster.pages.runbook.RunbookFile.Stamp;
 /** Finds pages that are stale, expired, or broken by hand. */
 public final class RunbookCheck {
 
-    private static final List<String> PARTS = List.of("What the pager shows", "First five minutes", "Decide", "Verify");
+    private static final List<String> PARTS = List.of("Decide", "What the pager shows", "First five minutes", "Verify");
 
     private static final Pattern EXPIRES = Pattern.compile("Expires: (\\d{4}-\\d{2}-\\d{2})");
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z]+(?:-[a-z]+)+}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{[a-z0-9]+(?:-[a-z0-9]+)+}");
 
     private final Function<Stamp, Optional<String>> current;
 
@@ -122,13 +122,16 @@ public final class RunbookCheck {
         }
 
         void commands(String page) {
+            KnownPrograms programs = new KnownPrograms(page);
             for (PageCommand command : PageCommand.of(page)) {
+                programs.unknownIn(command.text())
+                        .forEach((offset, unknown) -> add(
+                                command.line() + offset,
+                                "unknown-command",
+                                "unknown command \"%s\"".formatted(unknown)));
                 int line = command.line();
                 for (String text : command.text().lines().toList()) {
                     int at = line++;
-                    KnownPrograms.unknownIn(text)
-                            .ifPresent(
-                                    unknown -> add(at, "unknown-command", "unknown command \"%s\"".formatted(unknown)));
                     Matcher name = PLACEHOLDER.matcher(text);
                     if (name.find()) {
                         add(at, "unknown-command", "%s has no value for this kind of site".formatted(name.group()));

@@ -80,10 +80,7 @@ public final class RunbookFile {
             return "%s **Not run:** no command on this page has been executed on such a site. Try the read-only commands before you need them."
                     .formatted(site);
         }
-        String other = kind == recording.kind()
-                ? ""
-                : " Commands for units, paths and certificates of this kind of site were not run; their output comes from the"
-                        + " same check in the lab.";
+        String other = kind == recording.kind() ? "" : " They are not from this kind of site.";
         return "%s %s: %s, %s, %s. **Expires: %s.**%s"
                 .formatted(
                         site,

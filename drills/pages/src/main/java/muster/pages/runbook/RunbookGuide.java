@@ -2,13 +2,14 @@ package muster.pages.runbook;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
 import muster.pages.markup.Markdown;
+import muster.pages.markup.Xml;
+import muster.pages.runbook.PageBlocks.Part;
 
 /** The parts of a drill's runbook for one kind of site, in Markdown. */
 public final class RunbookGuide {
@@ -16,6 +17,7 @@ public final class RunbookGuide {
     private final Drill drill;
     private final SiteKind kind;
     private final RunbookRecording recording;
+    private final PageBlocks blocks;
 
     /**
      * @param drill the drill
@@ -26,6 +28,7 @@ public final class RunbookGuide {
         this.drill = drill;
         this.kind = kind;
         this.recording = recording;
+        this.blocks = new PageBlocks(drill, kind);
     }
 
     private Runbook runbook() {
@@ -37,51 +40,44 @@ public final class RunbookGuide {
         return runbook().pager();
     }
 
-    /** Returns how to prepare a shell, with the recorded outputs of the commands in it. */
+    /** Returns where to open a shell, and the block that sets the page's variables; empty if no command needs one. */
     public String setup() {
-        String text = kind.setup(drill);
-        for (PageCommand command : PageCommand.of(text)) {
-            String block = Markdown.fence("sh", command.text());
-            Optional<RunbookRecording.Output> output = recording.setup(command.text());
-            if (output.isPresent()) {
-                text = text.replace(block, block + "\n\n" + output(command.text(), output.get()));
-            }
-        }
-        return text;
+        String block = blocks.setup();
+        return block.isEmpty() ? "" : ShellSetup.of(kind, drill) + "\n\n" + Markdown.fence("sh", block);
     }
 
     /** Returns the steps of the first five minutes. */
     public String first() {
-        return steps("first", runbook().first());
+        return steps(Part.first);
     }
 
     /** Returns the table of decisions, preceded by the advice for every case. */
     public String decide() {
-        List<String> blocks = new ArrayList<>();
+        List<String> parts = new ArrayList<>();
         StringBuilder table = new StringBuilder();
         for (RunbookDecision row : runbook().decide()) {
             if (row.see().isEmpty()) {
-                blocks.add(row.action());
+                parts.add(row.action());
             } else {
                 table.append("| %s | %s | %s |\n"
                         .formatted(cell(row.see()), cell(row.cause()), cell(withoutSelf(row.action()))));
             }
         }
         if (!table.isEmpty()) {
-            blocks.add("| What you see | What it is | What to do |\n|---|---|---|\n"
+            parts.add("| What you see | What it is | What to do |\n|---|---|---|\n"
                     + table.toString().stripTrailing());
         }
-        return String.join("\n\n", blocks);
+        return String.join("\n\n", parts);
     }
 
     /** Returns the steps that end the outage; empty if there are none. */
     public String mitigate() {
-        return steps("mitigate", runbook().mitigate());
+        return steps(Part.mitigate);
     }
 
     /** Returns the steps that verify the recovery. */
     public String verify() {
-        return steps("verify", runbook().verify());
+        return steps(Part.verify);
     }
 
     /** Returns what to do on the next day; may be empty. */
@@ -98,36 +94,32 @@ public final class RunbookGuide {
         return text.strip().replaceAll("\\s+", " ").replace("|", "\\|");
     }
 
-    private String steps(String part, List<RunbookStep> steps) {
-        List<String> blocks = new ArrayList<>();
+    private String steps(Part part) {
+        List<RunbookStep> steps = blocks.steps(part);
+        List<String> parts = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
             RunbookStep step = steps.get(i);
-            blocks.add(steps.size() == 1 ? step.action() : "**%d.** %s".formatted(i + 1, step.action()));
-            String command = kind.command(step).strip();
-            if (!command.isEmpty()) {
-                blocks.add(Markdown.fence("sh", PageCommand.heading(step) + command));
-                recording
-                        .output(part, step)
-                        .map(output -> output(command, output))
-                        .ifPresent(blocks::add);
+            parts.add(steps.size() == 1 ? step.action() : "**%d.** %s".formatted(i + 1, step.action()));
+            blocks.excuse(step).ifPresent(parts::add);
+            String block = blocks.block(part, step);
+            if (!block.isEmpty()) {
+                parts.add(Markdown.fence("sh", block));
             }
-            if (!step.shows().isEmpty()) {
-                blocks.add(step.shows());
+            if (!step.shows().isEmpty() && blocks.excuse(step).isEmpty()) {
+                parts.add(step.shows());
+            }
+            if (!block.isEmpty()) {
+                recording
+                        .sample(part, blocks.command(part, step), kind)
+                        .map(RunbookGuide::folded)
+                        .ifPresent(parts::add);
             }
         }
-        return String.join("\n\n", blocks);
+        return String.join("\n\n", parts);
     }
 
-    /** Names the recorded command above its output if it is another one, unless only the way to {@code psql} differs. */
-    private static String output(String command, RunbookRecording.Output output) {
-        if (!output.command().equals(command) && !output.command().startsWith("psql ")) {
-            return "%s\n\n%s"
-                    .formatted(
-                            output.when(),
-                            Markdown.fence("text", "$ %s\n%s".formatted(output.command(), output.text())));
-        }
-        return output.text().isEmpty()
-                ? output.when() + " no output."
-                : "%s\n\n%s".formatted(output.when(), Markdown.fence("text", output.text()));
+    private static String folded(RunbookRecording.Output sample) {
+        return "<details><summary>Sample. %s</summary>\n\n%s\n\n</details>"
+                .formatted(Xml.escape(sample.when()), Markdown.fence("text", sample.text()));
     }
 }

@@ -4,8 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import muster.engine.drill.RunbookStep;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +30,14 @@ public record RunbookRecording(
 
     private static final int VALID_MONTHS = 3;
 
+    /** The addresses, paths and names of the lab and of the servers on which the shipped recordings were made. */
+    private static final Pattern TEST_SERVER =
+            Pattern.compile("198\\.18\\.|\\$LAB|\\b(?:[mnp]|db)[1-5]\\b|(?i:muster)");
+
+    private static final Pattern FAILURE = Pattern.compile("STOP: |Error: |error: |unhealthy|\\(0 rows\\)");
+
+    private static final Pattern GUARD = Pattern.compile("\\A\\( set -e\n(?:only_on .*\n)+|\n\\)\\z");
+
     /** A measured figure with its name. */
     public record Figure(String name, String text) {}
 
@@ -49,20 +56,25 @@ public record RunbookRecording(
         outputs = List.copyOf(outputs);
     }
 
-    /** Returns the output of a step's command in one part of the runbook. */
-    Optional<Output> output(String part, RunbookStep step) {
-        // The same command may stand in the preparation of the shell, which comes first and runs on another server.
-        return outputs(part, kind().command(step).strip()).reduce((_, last) -> last);
-    }
-
-    /** Returns the output of a command that prepares the shell. */
-    Optional<Output> setup(String command) {
-        return outputs("first", command).findFirst();
-    }
-
-    private Stream<Output> outputs(String part, String command) {
+    /**
+     * Returns the output that this very command gave, if it helps the reader of a page for this kind of site: it is not empty, names no test
+     * server, and is no error in a step that verifies the recovery.
+     */
+    Optional<Output> sample(PageBlocks.Part part, String command, SiteKind reader) {
         return outputs.stream()
-                .filter(output -> output.part().equals(part) && output.command().equals(command));
+                .filter(output -> output.part().equals(part.name()))
+                .filter(output -> essence(output.command()).equals(essence(command)))
+                .reduce((_, last) -> last)
+                .filter(output -> !output.text().isBlank())
+                .filter(output -> reader == SiteKind.lab
+                        || !TEST_SERVER.matcher(output.text()).find())
+                .filter(output -> part != PageBlocks.Part.verify
+                        || !FAILURE.matcher(output.text()).find());
+    }
+
+    /** Returns a command without its guard, and without the user as whom psql runs. */
+    private static String essence(String block) {
+        return GUARD.matcher(block).replaceAll("").replace("runuser -u postgres -- psql ", "psql ");
     }
 
     /** Returns a copy with the figures of a recording from the lab; the same if that is none. */

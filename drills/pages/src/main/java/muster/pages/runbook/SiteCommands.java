@@ -1,126 +1,139 @@
 package muster.pages.runbook;
 
-import static java.util.Map.entry;
-
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The commands that differ between the kinds of site. Words in capitals are for the operator to replace. */
+/**
+ * The shell text behind the names in braces, for one kind of site.
+ *
+ * <p>It stands in the text files beside this class. A line {@code == NAME [SITE...]} begins an entry, which may use other names. Without a site
+ * it is for all; {@code pods} is PostgreSQL on K3s. An entry {@code == define WORD,...} goes into the first block of each page that uses one of
+ * these variables or functions. A first line {@code #: EFFECT} says that a command does less than change the cluster. Lines that begin with
+ * {@code =#} are comments.
+ */
 final class SiteCommands {
 
-    private static final String K3S_DATA = "/var/lib/rancher/k3s/server/db";
+    private static final String DEFINE = "define ";
 
-    static final Map<String, String> K3S = Map.ofEntries(
-            entry("etcd-state", "systemctl show k3s -p ActiveState -p SubState -p NRestarts -p ExecMainStartTimestamp"),
-            entry("etcd-log", "journalctl -u k3s -n 50 --no-pager"),
-            entry("etcd-process", "ps -o pid,stat,wchan:20,etime,comm -p \"$(systemctl show k3s -p MainPID --value)\""),
-            entry("etcd-metrics", "curl -s http://127.0.0.1:2381/metrics"),
-            entry("etcd-data", K3S_DATA + "/etcd"),
-            entry("etcd-start", "systemctl start k3s"),
-            entry("etcd-stop", "systemctl stop k3s"),
-            entry("etcd-restart", "systemctl restart k3s"),
-            entry("etcd-save", "k3s etcd-snapshot save"),
-            entry("etcd-remove", "kubectl delete node NODE"),
-            entry("etcd-add", "mv %1$s %1$s.old && systemctl start k3s".formatted(K3S_DATA)),
-            entry("etcd-promote", "etcdctl member list -w table   # K3s promotes it: wait until IS LEARNER is false"),
-            entry(
-                    "write-probe",
-                    "kubectl create configmap write-probe -n default && kubectl delete configmap write-probe -n default"),
-            entry("psql", "kubectl exec -n NAMESPACE POD -- psql -U postgres"),
-            entry("postgres-state", "kubectl get pods -n NAMESPACE -o wide"),
-            entry("postgres-log", "kubectl logs -n NAMESPACE POD --tail=50"),
-            entry("postgres-disk", "kubectl exec -n NAMESPACE POD -- sh -c 'df -h \"$PGDATA\" \"$PGDATA/pg_wal\"'"),
-            entry("postgres-control", "kubectl exec -n NAMESPACE POD -- sh -c 'pg_controldata \"$PGDATA\"'"),
-            entry(
-                    "postgres-stop",
-                    "kubectl cordon NODE && kubectl delete pod -n NAMESPACE POD   # stays Pending: its volume is on NODE"),
-            entry("postgres-start", "kubectl uncordon NODE"),
-            entry("postgres-follow", "kubectl uncordon NODE"),
-            entry("postgres-copy", "cp -a /var/lib/rancher/k3s/storage/VOLUME /var/tmp/postgres-before"),
-            entry(
-                    "postgres-rewind",
-                    "# In a pod that mounts the volume while the server is stopped:\n"
-                            + "pg_rewind -D \"$PGDATA\" --source-server='host=PRIMARY user=postgres dbname=postgres'"),
-            entry(
-                    "postgres-dump",
-                    "kubectl exec -n NAMESPACE POD -- pg_dump -U postgres --data-only --table=TABLE DATABASE >TABLE.sql"),
-            entry(
-                    "postgres-basebackup",
-                    "# In a pod that mounts the volume while the server is stopped:\n"
-                            + "pg_basebackup -h PRIMARY -U USER -D \"$PGDATA.new\" -R -X stream -S SLOT -c fast -P"));
+    private static final String EFFECT = "#: ";
 
-    static final Map<String, String> HOSTS = Map.ofEntries(
-            entry(
-                    "etcd-state",
-                    "systemctl show etcd -p ActiveState -p SubState -p NRestarts -p ExecMainStartTimestamp"),
-            entry("etcd-log", "journalctl -u etcd -n 50 --no-pager"),
-            entry(
-                    "etcd-process",
-                    "ps -o pid,stat,wchan:20,etime,comm -p \"$(systemctl show etcd -p MainPID --value)\""),
-            entry("etcd-metrics", "curl -s http://127.0.0.1:2379/metrics"),
-            entry("etcd-data", "/var/lib/etcd/default"),
-            entry("etcd-start", "systemctl start etcd"),
-            entry("etcd-stop", "systemctl stop etcd"),
-            entry("etcd-restart", "systemctl restart etcd"),
-            entry("etcd-save", "ETCDCTL_ENDPOINTS=MEMBER etcdctl snapshot save /var/tmp/etcd.snapshot"),
-            entry("etcd-remove", "etcdctl member remove ID"),
-            entry("etcd-add", """
-                    etcdctl member add NAME --learner --peer-urls=http://ADDRESS:2380
-                    mv /var/lib/etcd/default /var/lib/etcd/old
-                    # Write the ETCD_ lines that "member add" printed to /etc/default/etcd. Then:
-                    systemctl start etcd"""),
-            entry("etcd-promote", "etcdctl member promote ID"),
-            entry("write-probe", "etcdctl put write-probe ok && etcdctl del write-probe"),
-            entry("psql", "runuser -u postgres -- psql"),
-            entry("postgres-state", "pg_lsclusters"),
-            entry("postgres-log", "tail -n 50 /var/log/postgresql/postgresql-*-main.log"),
-            entry("postgres-disk", "df -h /var/lib/postgresql/*/main /var/lib/postgresql/*/main/pg_wal"),
-            entry("postgres-control", "/usr/lib/postgresql/*/bin/pg_controldata /var/lib/postgresql/*/main"),
-            entry("postgres-stop", "systemctl stop postgresql@VERSION-main"),
-            entry("postgres-start", "systemctl start postgresql@VERSION-main"),
-            entry("postgres-follow", "systemctl start postgresql@VERSION-main"),
-            entry("postgres-copy", "cp -a /var/lib/postgresql/VERSION/main /var/lib/postgresql/VERSION/main.before"),
-            entry(
-                    "postgres-rewind",
-                    "# PostgreSQL 14 and older lack --config-file: copy postgresql.conf into the data directory for this command.\n"
-                            + "runuser -u postgres -- /usr/lib/postgresql/VERSION/bin/pg_rewind -D /var/lib/postgresql/VERSION/main"
-                            + " --config-file=/etc/postgresql/VERSION/main/postgresql.conf"
-                            + " --source-server='host=PRIMARY user=postgres dbname=postgres'"),
-            entry(
-                    "postgres-dump",
-                    "runuser -u postgres -- pg_dump --data-only --table=TABLE DATABASE >/var/tmp/TABLE.sql"),
-            entry(
-                    "postgres-basebackup",
-                    "runuser -u postgres -- pg_basebackup -h PRIMARY -U USER -D /var/lib/postgresql/VERSION/new -R -X stream"
-                            + " -S SLOT -c fast -P\n"
-                            + "mv /var/lib/postgresql/VERSION/main /var/lib/postgresql/VERSION/old\n"
-                            + "mv /var/lib/postgresql/VERSION/new /var/lib/postgresql/VERSION/main"));
+    private static final Pattern NAME = Pattern.compile("(?<!\\$)\\{([a-z0-9]+(?:-[a-z0-9]+)*)}");
 
-    static final Map<String, String> LAB = Map.ofEntries(
-            entry("etcd-state", "ps -eo pid,stat,etime,args | grep '[-]-name=m1 ' | cut -c 1-60"),
-            entry("etcd-log", "tail -n 5 \"$LAB/m1/log\""),
-            entry("etcd-process", "ps -eo pid,stat,wchan:20,etime,args | grep '[-]-name=m1 ' | cut -c 1-80"),
-            entry("etcd-metrics", "curl -s http://198.18.1.1:2379/metrics"),
-            entry("etcd-data", "\"$LAB\"/m1/disk/data"),
-            entry("etcd-start", "sh \"$LAB/etcd.sh\" start m1"),
-            entry("etcd-stop", "sh \"$LAB/etcd.sh\" terminate m1"),
-            entry("etcd-restart", "sh \"$LAB/etcd.sh\" terminate m1 && sh \"$LAB/etcd.sh\" start m1"),
-            entry("etcd-save", "ETCDCTL_ENDPOINTS=http://198.18.1.1:2379 etcdctl snapshot save /var/tmp/etcd.snapshot"),
-            entry("etcd-remove", "etcdctl member remove ID"),
-            entry("etcd-add", "etcdctl member add m1 --learner --peer-urls=http://198.18.1.1:2380"),
-            entry("etcd-promote", "etcdctl member promote ID"),
-            entry("write-probe", "etcdctl put write-probe ok && etcdctl del write-probe"),
-            entry("psql", "psql"),
-            entry("postgres-state", "ps -eo pid,stat,etime,args | grep '[-]-cluster_name={server} ' | cut -c 1-70"),
-            entry("postgres-log", "tail -n 5 \"$LAB/{server}/log\""),
-            entry("postgres-disk", "df -h \"$LAB/{server}/disk/data\" \"$LAB/{server}/disk/data/pg_wal\""),
-            entry("postgres-control", "pg_controldata \"$LAB/{server}/disk/data\""),
-            entry("postgres-stop", "sh \"$LAB/server.sh\" terminate {server}"),
-            entry("postgres-start", "sh \"$LAB/server.sh\" start {server}"),
-            entry("postgres-follow", "sh \"$LAB/server.sh\" standby-of {server} p2"),
-            entry("postgres-copy", "cp -a \"$LAB/{server}/disk/data\" \"$LAB/{server}/before\""),
-            entry("postgres-rewind", "sh \"$LAB/server.sh\" rewind-to {server} p2"),
-            entry("postgres-dump", "pg_dump --data-only --table=TABLE >/var/tmp/TABLE.sql"),
-            entry("postgres-basebackup", "pg_basebackup -D /var/tmp/new -X stream -c fast -P"));
+    private static final List<Section> SECTIONS = Stream.of("definitions.txt", "etcd.txt", "postgres.txt")
+            .flatMap(file -> sections(file).stream())
+            .toList();
 
-    private SiteCommands() {}
+    private final Map<String, String> texts = new LinkedHashMap<>();
+
+    private record Section(String name, List<String> sites, String text) {}
+
+    /** @param sites the names of the site, from the most general one to the most specific, whose entries win */
+    SiteCommands(List<String> sites) {
+        for (Section section : SECTIONS) {
+            if (section.sites().isEmpty() || section.sites().stream().anyMatch(sites::contains)) {
+                texts.put(section.name(), section.text());
+            }
+        }
+    }
+
+    /**
+     * Replaces the names in braces. Other text in braces stays, such as that of a shell.
+     *
+     * @param own the names whose text depends on the page
+     */
+    String fill(String text, Map<String, String> own) {
+        List<String> lines = new ArrayList<>();
+        for (String line : text.lines().toList()) {
+            String indent =
+                    line.substring(0, line.length() - line.stripLeading().length());
+            String filled = NAME.matcher(line)
+                    .replaceAll(name -> Matcher.quoteReplacement(
+                            expand(name.group(1), own).orElse(name.group()).replace("\n", "\n" + indent)));
+            if (!filled.isBlank() || line.isBlank()) {
+                lines.add(filled);
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    private Optional<String> expand(String name, Map<String, String> own) {
+        return Optional.ofNullable(own.get(name))
+                .or(() -> Optional.ofNullable(texts.get(name))
+                        .map(text -> fill(text.replaceFirst("^" + EFFECT + ".*\n", ""), own)));
+    }
+
+    /** Returns the effect of a command that is one name in braces; empty if its entry declares none. */
+    Optional<String> effect(String command) {
+        Matcher name = NAME.matcher(command.strip());
+        return Optional.ofNullable(name.matches() ? texts.get(name.group(1)) : null)
+                .filter(text -> text.startsWith(EFFECT))
+                .map(text -> text.substring(EFFECT.length(), text.indexOf('\n')));
+    }
+
+    /** Returns the definitions of the variables and functions that these commands use, and of those that the definitions use. */
+    String definitions(String commands, Map<String, String> own) {
+        Set<String> needed = new HashSet<>();
+        StringBuilder used = new StringBuilder(commands);
+        int known = -1;
+        while (known < needed.size()) {
+            known = needed.size();
+            texts.forEach((name, text) -> {
+                if (name.startsWith(DEFINE) && !needed.contains(name) && uses(used, name)) {
+                    needed.add(name);
+                    used.append('\n').append(fill(text, own));
+                }
+            });
+        }
+        return texts.entrySet().stream()
+                .filter(entry ->
+                        needed.contains(entry.getKey()) || (entry.getKey().equals("rest") && !needed.isEmpty()))
+                .map(entry -> fill(entry.getValue(), own))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static boolean uses(CharSequence commands, String definition) {
+        String words = definition.substring(DEFINE.length()).replace(',', '|').replace("$", "\\$\\{?");
+        return Pattern.compile("(?:^|\\W|(?=\\$))(?:%s)\\b".formatted(words))
+                .matcher(commands)
+                .find();
+    }
+
+    private static List<Section> sections(String file) {
+        List<Section> sections = new ArrayList<>();
+        String all = read(file).replaceAll("(?m)^=#.*\n", "");
+        for (String part :
+                Pattern.compile("(?m)^== ").splitAsStream(all).skip(1).toList()) {
+            int end = part.indexOf('\n');
+            List<String> words = List.of(part.substring(0, end).split(" ", -1));
+            int length = part.startsWith(DEFINE) ? 2 : 1;
+            sections.add(new Section(
+                    String.join(" ", words.subList(0, length)),
+                    words.subList(length, words.size()),
+                    part.substring(end + 1).stripTrailing()));
+        }
+        return sections;
+    }
+
+    private static String read(String file) {
+        try (InputStream stream = Objects.requireNonNull(SiteCommands.class.getResourceAsStream(file), file)) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

@@ -1,14 +1,9 @@
 package muster.pages.runbook;
 
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
-import muster.engine.drill.RunbookStep;
-import muster.engine.drill.RunbookStep.Where;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.report.Findings;
 
@@ -20,16 +15,6 @@ public enum SiteKind {
     hosts,
     /** Muster's own lab. */
     lab;
-
-    private static final Pattern NAME = Pattern.compile("\\{([a-z]+(?:-[a-z]+)*)}");
-
-    private Map<String, String> commands() {
-        return switch (this) {
-            case k3s -> SiteCommands.K3S;
-            case hosts -> SiteCommands.HOSTS;
-            case lab -> SiteCommands.LAB;
-        };
-    }
 
     /** Returns the kind of site for which a drill's page is useful to most operators. */
     public static SiteKind defaultFor(Drill drill) {
@@ -78,22 +63,5 @@ public enum SiteKind {
             case hosts -> "servers with systemd";
             case lab -> "lab";
         };
-    }
-
-    /** Returns how to prepare a shell for the commands of a drill's page, in Markdown. */
-    String setup(Drill drill) {
-        return ShellSetup.of(this, drill);
-    }
-
-    /** Replaces the names in braces. Other text in braces stays, such as that of a shell. */
-    String fill(String text, Where where) {
-        String filled = NAME.matcher(text)
-                .replaceAll(name -> Matcher.quoteReplacement(commands().getOrDefault(name.group(1), name.group())));
-        return filled.replace("{server}", where == Where.STANDBY ? "p2" : "p1");
-    }
-
-    /** Returns the command of a step for this kind of site; empty if it has none. */
-    public String command(RunbookStep step) {
-        return fill(step.command(), step.where());
     }
 }

@@ -53,9 +53,10 @@ final class MethodSection {
         RunbookGuide guide = new RunbookGuide(
                 report.drill(), SiteKind.ofRun(report.drill(), report.findings()), RunbookRecording.NONE);
         return Stream.of(
-                        new Fact("What the pager shows", guide.pager()),
-                        new Fact("First five minutes", guide.first()),
                         new Fact("Decide", guide.decide()),
+                        new Fact("What the pager shows", guide.pager()),
+                        new Fact("Set once", guide.setup()),
+                        new Fact("First five minutes", guide.first()),
                         new Fact("Mitigate", guide.mitigate()),
                         new Fact("Verify", guide.verify()),
                         new Fact("After", guide.after()))

@@ -63,7 +63,8 @@ class RunbookCheckTest {
         assertThat(PAGE)
                 .contains(
                         "```sh\n# on the affected server\njournalctl -u k3s",
-                        "# changes the cluster; on the affected server\nsystemctl start k3s",
+                        "# changes the cluster; on $MEMBER\n( set -e\nonly_on ${MEMBER:?}\n",
+                        "systemctl start --no-block k3s\n)",
                         "```text\nalarm:NOSPACE\n```",
                         "| No leader. | A \\| B | Go to [etcd-quorum-loss](etcd-quorum-loss.md). |",
                         "Expires: 2027-03-20")
@@ -79,7 +80,7 @@ class RunbookCheckTest {
                 "## Decide; ## Chat; missing-part; 14",
                 "etcdctl alarm list; etcdctl alarm lst; unknown-command; -1",
                 "etcdctl alarm list; etcdtcl alarm list; unknown-command; -1",
-                "systemctl start k3s; systemctl strat k3s; unknown-command; -1",
+                "systemctl start --no-block; systemctl strat --no-block; unknown-command; -1",
                 "journalctl -u k3s; {etcd-logs} -u k3s; unknown-command; -1",
                 "<!-- end of notes -->; <!-- end -->; open-notes; -1",
                 "Expires: 2027-03-20; Expires: 2027-03-19; expired; 4"
@@ -131,7 +132,8 @@ class RunbookCheckTest {
                 .satisfies(command -> {
                     assertThat(command.changes()).isTrue();
                     assertThat(command.where()).isEqualTo(Where.MEMBER);
-                    assertThat(PAGE.lines().toList().get(command.line() - 1)).isEqualTo(command.text());
+                    assertThat(PAGE.lines().skip(command.line() - 1L))
+                            .startsWith(command.text().lines().toArray(String[]::new));
                 });
         assertThat(PageCommand.of(PAGE).getFirst().isSetup()).isTrue();
     }

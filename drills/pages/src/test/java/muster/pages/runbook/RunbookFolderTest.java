@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.drill.Drill;
-import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
-import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,18 +31,12 @@ class RunbookFolderTest {
     }
 
     private static Drill drill() {
-        Drill sample = SampleEvidence.drill();
-        List<RunbookStep> first = List.of(new RunbookStep("Read the log.", Where.MEMBER, "{etcd-log}", false, ""));
-        return new Drill(
-                DRILL,
-                sample.title(),
-                sample.believes(),
-                sample.teaches(),
-                sample.store(),
-                sample.workload(),
-                sample.timeline(),
-                sample.expect(),
-                new Runbook("Writes hang.", first, List.of(), List.of(), List.of(), ""));
+        return RunbookDrills.with(
+                "etcd",
+                List.of(
+                        new RunbookStep("Read the log.", Where.MEMBER, "{etcd-log}", false, ""),
+                        new RunbookStep("Read the alarms.", Where.ANY, "etcdctl alarm list", false, "")),
+                List.of());
     }
 
     private String page(SiteKind kind) throws IOException {
@@ -55,34 +47,54 @@ class RunbookFolderTest {
     void page_hasTheRecordingOfItsOwnKindOfSite() throws IOException {
         RunbookFolder folder = new RunbookFolder(path);
         assertThat(folder.recording(DRILL, SiteKind.k3s).exists()).isFalse();
-        folder.record(DRILL, recording(SiteKind.lab, List.of(output("tail -n 5 \"$LAB/m1/log\"", "from the lab"))));
-        assertThat(page(SiteKind.k3s)).contains("Outputs and figures: lab, etcd 3.6.4", "were not run", "from the lab");
-
         folder.record(
                 DRILL,
                 recording(
-                        SiteKind.k3s,
+                        SiteKind.lab,
                         List.of(
-                                output("journalctl -u k3s -n 50 --no-pager", "from the servers"),
-                                output(METRICS, "etcd_server_has_leader 1"))));
+                                output("tail -n 5 \"$LAB/m1/log\"", "a log of the lab"),
+                                output("etcdctl alarm list", "alarm:NOSPACE"))));
+        assertThat(page(SiteKind.k3s))
+                .contains("Outputs and figures: lab, etcd 3.6.4", "not from this kind of site", "alarm:NOSPACE")
+                .as("another command made it")
+                .doesNotContain("a log of the lab");
+
+        folder.record(
+                DRILL,
+                recording(SiteKind.k3s, List.of(output("journalctl -u k3s -n 50 --no-pager", "from the servers"))));
         assertThat(page(SiteKind.k3s))
                 .contains("Outputs and figures: servers with systemd, and K3s's units and paths, etcd 3.6.4")
-                .contains("--no-pager\n```\n\nWhile the fault was active:\n\n```text\nfrom the servers\n```")
-                .contains(METRICS + "\n```\n\nWhile the fault was active:\n\n```text\netcd_server_has_leader 1\n```")
-                .doesNotContain("were not run", "from the lab");
-        assertThat(page(SiteKind.hosts)).contains("figures: lab,", "were not run", "from the lab");
-        assertThat(page(SiteKind.lab)).contains("figures: lab,", "from the lab").doesNotContain("were not run");
+                .contains("--no-pager\n```\n\n<details><summary>Sample. While the fault was active:</summary>\n\n"
+                        + "```text\nfrom the servers\n```\n\n</details>")
+                .doesNotContain("not from this kind of site", "alarm:NOSPACE");
+        assertThat(page(SiteKind.hosts)).contains("figures: lab,", "not from this kind of site", "alarm:NOSPACE");
+        assertThat(page(SiteKind.lab))
+                .contains("figures: lab,", "a log of the lab")
+                .doesNotContain("not from this kind of site");
     }
 
     @Test
-    void sameCommandInThePreparation_hasItsOwnOutput() {
-        RunbookStep step = new RunbookStep("Ask.", Where.MEMBER, "{etcd-log}", false, "");
-        String command = SiteKind.k3s.command(step);
-        RunbookRecording real = recording(SiteKind.k3s, List.of(output(command, "prepared"), output(command, "asked")));
-        assertThat(real.setup(command)).map(RunbookRecording.Output::text).contains("prepared");
-        assertThat(real.output("first", step))
-                .map(RunbookRecording.Output::text)
-                .contains("asked");
+    void sampleThatMisleads_isLeftOut() {
+        String command = "etcdctl endpoint health";
+        for (String text :
+                List.of("", "http://198.18.1.2:2379 is healthy", "Dec 21 n1 k3s", "Error: unhealthy cluster")) {
+            RunbookRecording recording =
+                    recording(SiteKind.lab, List.of(new RunbookRecording.Output("verify", command, "After:", text)));
+            assertThat(recording.sample(PageBlocks.Part.verify, command, SiteKind.k3s))
+                    .as(text)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void sampleOfAGuardedBlock_belongsToItsCommand() {
+        String block = "( set -e\nonly_on ${SERVERS:?}\netcdctl endpoint health\n)";
+        RunbookRecording recording =
+                recording(SiteKind.k3s, List.of(new RunbookRecording.Output("verify", block, "After:", "is healthy")));
+        assertThat(recording.sample(PageBlocks.Part.verify, "etcdctl endpoint health", SiteKind.k3s))
+                .isPresent();
+        assertThat(recording.sample(PageBlocks.Part.first, "etcdctl endpoint health", SiteKind.k3s))
+                .isEmpty();
     }
 
     @Test
