@@ -18,6 +18,8 @@ expect:
   - bank # no transfer by halves, whatever was in flight
 decision: postgres-manager
 runbook:
+  incident: CloudNativePG switchover
+  notice: Planned work on the node of a primary that CloudNativePG manages.
   pager: |
     Planned work on the primary's node. The old primary shuts down, the named instance promotes itself, and the service `CLUSTER-rw` points at it. For these
     seconds nothing can be written.

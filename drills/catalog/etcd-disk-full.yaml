@@ -16,6 +16,8 @@ expect:
   - elections: {at-most: 2}
 decision: etcd-space
 runbook:
+  incident: etcd disk full
+  notice: One member dies at each start with "no space left on device".
   pager: |
     One member is down and dies again at each start. Its log ends with "no space left on device". The others serve, after one election if it
     led. On a K3s server the kubelet reports disk pressure and evicts pods, because images and logs share the disk.

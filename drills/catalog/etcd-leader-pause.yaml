@@ -16,6 +16,8 @@ expect:
   - elections: {at-most: 2} # the second one is for a vote that splits
 decision: etcd-timers
 runbook:
+  incident: etcd member hangs
+  notice: One member accepts connections and answers nothing. Its clients hang.
   pager: |
     The cluster has a new leader, and some callers still hang: those whose connection ends at the member that does not run. Nothing refuses
     them. The kernel of that node accepts their connections, the process does not read them, and each call runs into its own deadline. A
@@ -41,7 +43,7 @@ runbook:
       do: Stop the member. It must not lead again on that disk.
     - see: The port refuses connections.
       is: The process is dead, not slow.
-      do: See `etcd-leader-kill`.
+      do: See `etcd-member-down`.
     - etcd-cut-off
     - etcd-unstable
   mitigate:

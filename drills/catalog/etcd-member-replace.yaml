@@ -23,6 +23,8 @@ expect:
   - elections: {at-most: 0}
 decision: etcd-members
 runbook:
+  incident: etcd member lost with its data
+  notice: One member does not come back, because its disk is gone or its database is damaged.
   pager: |
     One member does not come back: its disk is gone, its database is damaged, or its machine was reinstalled. The others serve. If it starts
     without its data, etcd refuses: "member ... has already been bootstrapped". Three voters of which one is dead tolerate no further loss.

@@ -17,6 +17,8 @@ expect:
   - elections: {at-most: 1} # large writes may cost the leader a heartbeat
 decision: etcd-space
 runbook:
+  incident: etcd database full
+  notice: 'Writes fail with "mvcc: database space exceeded". Reads work.'
   pager: |
     Nothing can be changed through the Kubernetes API: "etcdserver: mvcc: database space exceeded". Reads work. Nodes become NotReady,
     because their heartbeats are writes. On K3s, whole servers restart about every 15 s, because their controllers cannot renew their leases.

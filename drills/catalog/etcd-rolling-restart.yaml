@@ -22,6 +22,8 @@ expect:
   - elections: {at-most: 3} # leadership may move to the member that is next
 decision: etcd-members
 runbook:
+  incident: etcd rolling restart
+  notice: Planned restart or upgrade of all servers.
   pager: |
     During an upgrade, each server is away for a while. The leader changes once or more, and clients of the restarting member reconnect
     elsewhere. Nobody should notice more than that.

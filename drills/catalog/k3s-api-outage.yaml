@@ -16,6 +16,8 @@ expect:
   - lost-writes: 0
 decision: k3s-servers
 runbook:
+  incident: K3s API down on all servers
+  notice: kubectl fails against every server, and users notice nothing.
   pager: |
     kubectl fails against every server, and users notice nothing: pods answer, and Services lead to them. What is missing shows later: nothing that dies
     is replaced, names of new Services do not resolve, and certificates are not renewed.
@@ -30,7 +32,7 @@ runbook:
       do: Find it before you start them one by one.
     - see: K3s runs on all servers, and `has_leader` is 0.
       is: etcd has lost its quorum.
-      do: See `k3s-quorum-loss`.
+      do: See `etcd-quorum-loss`.
     - k3s-one-down
   mitigate:
     - do: |

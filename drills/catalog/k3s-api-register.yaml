@@ -17,6 +17,8 @@ expect:
   - elections: {at-most: 2}
 decision: k3s-servers
 runbook:
+  incident: K3s server serves old data
+  notice: Controllers on one server act on old objects, and fail with "the object has been modified".
   pager: |
     Controllers on one server act on what was true minutes ago. Their writes fail with "the object has been modified" or time out. On the other servers all
     is well. That server answers lists quickly.

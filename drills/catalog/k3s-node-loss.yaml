@@ -21,6 +21,8 @@ expect:
   - losses-salvaged
 decision: postgres-place
 runbook:
+  incident: K3s node with the PostgreSQL primary lost
+  notice: PostgreSQL accepts no write, and one node, etcd member and API server are unreachable.
   pager: |
     Several alerts with one cause: PostgreSQL accepts no write, kubectl hangs and then works, one etcd member and one API server are unreachable. The node
     stays Ready for 40 s to 55 s more. Its pods are listed as Running for another five minutes.

@@ -20,6 +20,8 @@ expect:
   - losses-salvaged
 decision: postgres-fencing
 runbook:
+  incident: K3s node with the PostgreSQL primary isolated
+  notice: The node is NotReady, but it answers on its console and its primary still accepts writes.
   pager: |
     The cluster reports a node as dead: it is NotReady after 40 s to 55 s. On the node itself, containers run, and PostgreSQL accepts writes from every
     client that still reaches it. Without a promotion, most clients have no primary. With one, there are two.

@@ -23,6 +23,8 @@ expect:
   - elections: {at-most: 3} # the survivor elects itself after the reset, and the first server that joins may take over
 decision: k3s-rebuild
 runbook:
+  incident: K3s quorum lost for good
+  notice: The API is down, and two of three servers do not come back with their data.
   pager: |
     Two of three servers do not come back with their data: disks are dead, or machines were reinstalled. Nothing can be changed through the API, and soon
     nothing can be read. Waiting changes nothing.
@@ -35,7 +37,7 @@ runbook:
   decide:
     - see: A lost disk can be mounted, or a lost server can be switched on.
       is: A quorum that can come back.
-      do: Do that, even if it takes hours. See `k3s-quorum-loss`.
+      do: Do that, even if it takes hours. See `etcd-quorum-loss`.
     - see: One server has its data, and the others never will.
       is: A permanent loss of the quorum.
       do: Rebuild the cluster from that server with the steps below.

@@ -23,6 +23,8 @@ expect:
   - write-gap: {at-most: 2m}
 decision: k3s-rebuild
 runbook:
+  incident: K3s restore from a snapshot
+  notice: etcd's data is gone on every server, or somebody deleted what only a snapshot has.
   pager: |
     etcd's data is gone or damaged on every server, or somebody deleted what only a snapshot still has. A restore takes the whole cluster back to that
     moment: nodes, workloads, secrets, leases.

@@ -18,6 +18,8 @@ expect:
   - bank # no transfer by halves, whatever was in flight
 decision: postgres-manager
 runbook:
+  incident: Patroni switchover
+  notice: Planned work on the node of a primary that Patroni manages.
   pager: |
     Planned work on the primary's node. Patroni shuts the primary down, gives its leader lock to the named standby, and that one promotes itself. For these
     seconds nothing can be written.

@@ -22,6 +22,8 @@ expect:
   - linearizable # reads at the primary; those at the standby promise less
 decision: postgres-servers
 runbook:
+  incident: PostgreSQL replication lag
+  notice: Users save something and do not see it.
   pager: |
     Users save something and do not see it. They reload and see it, and reload again and it is gone: some reads go to a standby that is behind.
     Every server is up, and replication reports `streaming`.

@@ -18,6 +18,8 @@ expect:
   - linearizable
 decision: postgres-servers
 runbook:
+  incident: PostgreSQL clock is wrong
+  notice: New rows have times in the future.
   pager: |
     New rows have times in the future. The lag of a standby, computed from times, is negative. The primary's log may say "terminating walsender
     process due to replication timeout"; the standby reconnects by itself.

@@ -15,6 +15,8 @@ expect:
   - linearizable
 decision: postgres-servers
 runbook:
+  incident: PostgreSQL disk full
+  notice: Statements fail with "No space left on device", then the server ends with a PANIC.
   pager: |
     First single statements fail: "could not extend file ... No space left on device" (SQLSTATE 53100). Then the log needs a new file, and the
     server ends with a PANIC. It recovers, fails for the same reason, and stays down. A standby still answers reads.

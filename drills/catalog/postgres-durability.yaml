@@ -77,6 +77,8 @@ expect:
   - lost-writes: 1000 # off and local may lose some: the report's table of failovers tells how many under which level
 decision: postgres-commit
 runbook:
+  incident: PostgreSQL commit level
+  notice: Acknowledged writes are missing after a crash or a failover.
   pager: |
     Nobody notices the level until a primary is lost. Then "committed" meant what `synchronous_commit` said, and what
     `synchronous_standby_names` left of it. Without names, all levels from `local` up mean the primary's own disk.

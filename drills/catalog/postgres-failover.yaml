@@ -20,6 +20,8 @@ expect:
   - losses-salvaged
 decision: postgres-standby
 runbook:
+  incident: PostgreSQL failover
+  notice: The primary is down. Every write fails with "connection refused" or "read-only transaction".
   pager: |
     Every write fails, and nothing ends that by itself: streaming replication promotes nobody. Clients of the primary get "connection
     refused". Clients of a standby get "cannot execute INSERT in a read-only transaction" (SQLSTATE 25006). Reads at the standby work, and grow

@@ -21,6 +21,8 @@ expect:
   - lost-writes: 0
 decision: postgres-servers
 runbook:
+  incident: PostgreSQL standby lost
+  notice: A standby does not come back, or logs "requested WAL segment has already been removed".
   pager: |
     A standby does not come back: its disk is gone, its data is damaged, or its log says "requested WAL segment has already been removed". The
     primary serves as before, but the next failure is the last one. WAL for the missing standby can fill the primary's disk.

@@ -22,6 +22,8 @@ expect:
   - linearizable
 decision: postgres-standby
 runbook:
+  incident: PostgreSQL commits are slow
+  notice: Every commit takes longer by the same time, and reads do not.
   pager: |
     Every commit takes longer by the same time, and reads do not. Disks and processors of the primary are idle. Applications that commit often
     are slow out of proportion, and sessions wait for each other's locks.

@@ -20,6 +20,8 @@ expect:
   - bank # no transfer by halves, whatever was in flight
 decision: postgres-manager
 runbook:
+  incident: PostgreSQL switchover
+  notice: Planned work on the primary's server.
   pager: |
     Planned work on the primary's server. Between the shutdown and the promotion nothing can be written, which takes a second or two. If it
     takes longer, the shutdown waits for a client, a checkpoint, or a standby.

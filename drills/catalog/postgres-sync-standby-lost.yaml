@@ -27,6 +27,8 @@ expect:
   - linearizable
 decision: postgres-standby
 runbook:
+  incident: PostgreSQL commits hang
+  notice: Writes hang without an error, and reads work.
   pager: |
     Writes hang, and reads work. There is no error, and `statement_timeout` does not end the wait. Connection pools fill with waiting sessions,
     so that it looks as if the primary were down.

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import muster.catalog.DrillFolder;
 import muster.catalog.SourcedDrill;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.pages.markup.MarkedText;
+import muster.pages.runbook.IncidentDrills;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
@@ -38,22 +41,69 @@ class RunbookCommandTest {
     @Test
     void committedPages_areWhatTheDrillsGive() throws Exception {
         assertThat(DRILLS).hasSizeGreaterThan(30);
-        for (Drill drill : DRILLS) {
-            assertThat(COMMITTED.page(drill.name()))
+        Map<String, String> expected = new HashMap<>();
+        DRILLS.forEach(drill -> expected.put(drill.name(), RunbookFile.pointer(drill, SiteKind.defaultFor(drill))));
+        for (IncidentDrills incident : IncidentDrills.of(DRILLS)) {
+            expected.put(incident.name(), COMMITTED.text(incident, SiteKind.defaultFor(incident.first())));
+        }
+        for (Map.Entry<String, String> fresh : expected.entrySet()) {
+            assertThat(COMMITTED.page(fresh.getKey()))
                     .as("type: muster runbook --out runbooks")
                     .exists();
-            String page = Files.readString(COMMITTED.page(drill.name()));
-            SiteKind kind = SiteKind.defaultFor(drill);
-            String fresh = RunbookFile.of(drill, kind, COMMITTED.recording(drill.name(), kind));
+            String page = Files.readString(COMMITTED.page(fresh.getKey()));
             assertThat(page)
-                    .as("%s; type: muster runbook --out runbooks", drill.name())
-                    .isEqualTo(MarkedText.NOTES.keep(page, fresh));
-            assertThat(new RunbookCheck(_ -> Optional.of(fresh), LocalDate.EPOCH).problems(page))
-                    .as(drill.name())
+                    .as("%s; type: muster runbook --out runbooks", fresh.getKey())
+                    .isEqualTo(MarkedText.NOTES.keep(page, fresh.getValue()));
+            assertThat(new RunbookCheck(_ -> Optional.of(fresh.getValue()), LocalDate.EPOCH).problems(page))
+                    .as(fresh.getKey())
                     .isEmpty();
+            assertThat(page).doesNotContainPattern("198\\.18\\.|\\$LAB|\\b([mnp]|db)[1-5]\\b");
+            assertThat(Pattern.compile("]\\(([a-z0-9-]+)\\.md\\)").matcher(page).results())
+                    .as("each link of %s leads to a whole page", fresh.getKey())
+                    .allMatch(link -> expected.getOrDefault(link.group(1), "").contains("\n## Decide\n"));
+            if (!RunbookFile.isPointer(page)) {
+                assertThat(page.lines().filter(line -> line.startsWith("## "))).startsWith("## Decide");
+            }
         }
         String index = Files.readString(COMMITTED.path().resolve("README.md"));
-        assertThat(index).isEqualTo(RunbookFolder.withIndex(index, DRILLS)).contains("(etcd-leader-kill.md)");
+        assertThat(index)
+                .isEqualTo(RunbookFolder.withIndex(index, DRILLS))
+                .contains("[etcd member down](etcd-member-down.md)", "[PostgreSQL failover](postgres-failover.md)");
+    }
+
+    @Test
+    void drillsOfOneIncident_shareAPageAndKeepTheirFilesWithTheirNotes() throws Exception {
+        String shared = muster("runbook", "etcd-member-down").out();
+        assertThat(shared).contains("# etcd member down\n", "### The etcd leader dies", "### An etcd follower dies");
+        assertThat(muster("runbook", "etcd-leader-kill").out()).isEqualTo(shared);
+
+        Path old = Files.writeString(folder.resolve("etcd-leader-kill.md"), """
+                <!-- runbook: drill=etcd-leader-kill site=k3s source=cc388113279e -->
+                # The etcd leader dies
+
+                <!-- notes: decide -->
+                The spare disk is in the cellar.
+                <!-- end of notes -->
+                """);
+        assertThat(muster("runbook", "check", old.toString()).out())
+                .contains("next: muster runbook etcd-leader-kill --for k3s --out " + folder);
+        assertThat(muster("runbook", "etcd-leader-kill", "--for", "k3s", "--out", folder.toString())
+                        .exit())
+                .isZero();
+        assertThat(old).content().contains("(etcd-member-down.md)", "The spare disk is in the cellar.");
+        assertThat(folder.resolve("etcd-member-down.md")).hasContent(shared);
+        assertThat(muster("runbook", "check", old.toString()).exit()).isZero();
+    }
+
+    @Test
+    void block_isMarkedAsChangingOnlyIfItChangesTheCluster() throws Exception {
+        assertThat(muster("runbook", "etcd-member-replace").out().lines().filter(line -> line.matches("# .*; on .*")))
+                .startsWith(
+                        "# writes a file; on $SURVIVOR",
+                        "# changes the cluster; on $MEMBER",
+                        "# changes the cluster; on $SURVIVOR",
+                        "# changes the cluster; on $MEMBER",
+                        "# only reads; on $SURVIVOR");
     }
 
     @Test

@@ -15,6 +15,7 @@ import muster.cli.rehearsal.PageCommandRunner;
 import muster.cli.rehearsal.PageRecorder;
 import muster.cli.rehearsal.RehearsedCommand;
 import muster.cli.rehearsal.RehearsedPage;
+import muster.cli.rehearsal.RunbookPages;
 import muster.cli.rehearsal.SitePageServers;
 import muster.cli.rehearsal.UnattendedRehearsal;
 import muster.cli.run.BlastRadiusConfirmation;
@@ -97,7 +98,7 @@ public final class RehearseCommand extends MusterCommand {
             context().launcher().enterLab();
         }
         steadiness.validate(context());
-        SourcedDrill sourced = steadiness.apply(context(), context().drills().find(name));
+        SourcedDrill sourced = steadiness.apply(context(), new RunbookPages(context()).drill(name));
         return site == null ? inLab(sourced) : onSite(sourced, site);
     }
 

@@ -13,14 +13,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import muster.cli.context.CliError;
 import muster.cli.flags.OutputFlags;
+import muster.cli.rehearsal.RunbookPages;
 import muster.engine.check.Quantities;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.json.Json;
 import muster.pages.markup.EditedPage;
+import muster.pages.runbook.IncidentDrills;
 import muster.pages.runbook.RunbookCheck;
 import muster.pages.runbook.RunbookCheck.Problem;
 import muster.pages.runbook.RunbookFile;
@@ -61,7 +62,8 @@ public final class RunbookCheckCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
-        RunbookCheck check = new RunbookCheck(this::current, LocalDate.now(ZoneOffset.UTC));
+        RunbookPages known = new RunbookPages(context());
+        RunbookCheck check = new RunbookCheck(stamp -> current(known, stamp), LocalDate.now(ZoneOffset.UTC));
         List<Path> pages = new ArrayList<>();
         for (Path path :
                 files.isEmpty() ? List.of(RunbookCommand.installed(context()).path()) : files) {
@@ -73,7 +75,7 @@ public final class RunbookCheckCommand extends MusterCommand {
         List<FileProblem> found = new ArrayList<>();
         for (Path page : pages) {
             for (Problem problem : check.problems(read(page))) {
-                found.add(new FileProblem(page.toString(), problem, next(page, problem)));
+                found.add(new FileProblem(page.toString(), problem, next(known, page, problem)));
             }
         }
         if (format.json()) {
@@ -108,16 +110,26 @@ public final class RunbookCheckCommand extends MusterCommand {
         }
     }
 
-    private Optional<String> current(Stamp stamp) {
-        Optional<SiteKind> kind = kind(stamp.site());
-        if (kind.isEmpty() || !context().drills().names().contains(stamp.drill())) {
-            return Optional.empty();
-        }
-        Drill drill = context().drills().find(stamp.drill()).drill();
-        return Optional.of(RunbookFile.of(drill, kind.get(), recording(drill.name(), kind.get())));
+    private Optional<String> current(RunbookPages known, Stamp stamp) {
+        return kind(stamp.site())
+                .flatMap(kind -> known.named(stamp.drill())
+                        .filter(incident -> SiteKind.of(incident.first()).contains(kind))
+                        .map(incident -> text(incident, kind))
+                        .or(() -> known.drills().stream()
+                                .filter(drill -> drill.name().equals(stamp.drill()))
+                                .findFirst()
+                                .map(drill -> RunbookFile.pointer(drill, kind))));
     }
 
-    private String next(Path page, Problem problem) {
+    private String text(IncidentDrills incident, SiteKind kind) {
+        try {
+            return RunbookCommand.installed(context()).text(incident, kind);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String next(RunbookPages known, Path page, Problem problem) {
         if (problem.drill().isEmpty()) {
             return Suggestion.of("muster runbook DRILL --out %s", folder(page)).text();
         }
@@ -125,12 +137,15 @@ public final class RunbookCheckCommand extends MusterCommand {
             return Suggestion.of("muster runbook %s --for %s --out %s", problem.drill(), problem.site(), folder(page))
                     .text();
         }
+        String drill = known.named(problem.drill())
+                .map(incident -> incident.first().name())
+                .orElse(problem.drill());
         boolean fromLab = kind(problem.site())
-                .map(kind -> recording(problem.drill(), kind).kind() == SiteKind.lab)
+                .map(kind -> recording(drill, kind).kind() == SiteKind.lab)
                 .orElse(true);
         return (fromLab
-                        ? Suggestion.of("muster runbook rehearse %s --record", problem.drill())
-                        : Suggestion.of("muster runbook rehearse %s --record --site NAME", problem.drill()))
+                        ? Suggestion.of("muster runbook rehearse %s --record", drill)
+                        : Suggestion.of("muster runbook rehearse %s --record --site NAME", drill))
                 .text();
     }
 

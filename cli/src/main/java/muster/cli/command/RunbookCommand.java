@@ -3,13 +3,15 @@ package muster.cli.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import muster.catalog.SourcedDrill;
+import java.util.Optional;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.cli.rehearsal.RunbookPages;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
+import muster.pages.runbook.IncidentDrills;
 import muster.pages.runbook.PageAddresses;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
@@ -27,9 +29,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The commands on a page are those of one kind of site, and none needs Muster.",
+            "Drills of one incident share a page; DRILL.md then leads to it.",
             "--out keeps the text between the markers for notes of an existing page.",
             "",
-            "  muster runbook etcd-leader-kill",
+            "  muster runbook etcd-member-down",
             "  muster runbook postgres-failover --for hosts",
             "  muster runbook etcd-quorum-loss --site home --out wiki",
             "  muster runbook --out wiki               all drills, with an index",
@@ -40,7 +43,7 @@ public final class RunbookCommand extends MusterCommand {
     @Parameters(
             paramLabel = "DRILL",
             arity = "0..1",
-            description = "Drill name (see: muster drills), or path to a drill file.")
+            description = "Name of a drill (see: muster drills) or a page, or a drill file.")
     private @Nullable String name;
 
     @Option(names = "--site", paramLabel = "NAME", description = "Write the page for this site: lab or your own.")
@@ -62,31 +65,39 @@ public final class RunbookCommand extends MusterCommand {
                     CliError.SITE_WITH_FOR.with(),
                     context().typed().without("--for").suggestion());
         }
+        RunbookPages pages = new RunbookPages(context());
         if (name != null) {
-            Drill drill = context().drills().find(name).drill();
-            String page = page(drill);
+            Drill drill = pages.drill(name).drill();
+            IncidentDrills incident = pages.of(drill);
+            String page = page(incident, kindFor(drill));
             if (out == null) {
                 stdout().print(page);
-            } else {
-                written(write(new RunbookFolder(out), drill, page));
+                return Exit.OK;
             }
+            RunbookFolder folder = new RunbookFolder(out);
+            if (!name.equals(incident.name())) {
+                writePointer(folder, drill).ifPresent(this::written);
+            }
+            written(write(folder, incident.name(), page));
             return Exit.OK;
         }
         if (out == null) {
             throw UserException.usage(CliError.NO_DRILL_GIVEN.with(), "muster runbook etcd-leader-kill");
         }
-        all(new RunbookFolder(out));
+        all(new RunbookFolder(out), pages);
         return Exit.OK;
     }
 
-    private void all(RunbookFolder folder) throws IOException {
+    private void all(RunbookFolder folder, RunbookPages pages) throws IOException {
         SiteKind asked = chosen();
-        List<Drill> drills = context().drills().list().drills().stream()
-                .map(SourcedDrill::drill)
+        List<Drill> drills = pages.drills().stream()
                 .filter(drill -> asked == null || SiteKind.of(drill).contains(asked))
                 .toList();
+        for (IncidentDrills incident : IncidentDrills.of(drills)) {
+            write(folder, incident.name(), page(incident, kindFor(incident.first())));
+        }
         for (Drill drill : drills) {
-            write(folder, drill, page(drill));
+            var _ = writePointer(folder, drill);
         }
         try {
             written(folder.writeIndex(drills));
@@ -105,16 +116,19 @@ public final class RunbookCommand extends MusterCommand {
         return kind(context(), site);
     }
 
-    private String page(Drill drill) throws IOException {
+    private SiteKind kindFor(Drill drill) {
         SiteKind asked = chosen();
         if (asked != null && !SiteKind.of(drill).contains(asked)) {
             throw UserException.usage(
                     CliError.NO_PAGE_FOR_THIS_SITE.with(drill.name(), asked.title(drill)),
                     Suggestion.of("muster runbook %s", drill.name()));
         }
-        SiteKind chosen = asked == null ? SiteKind.defaultFor(drill) : asked;
-        String page = RunbookFile.of(drill, chosen, installed(context()).recording(drill.name(), chosen));
-        return site == null || asked == SiteKind.lab
+        return asked == null ? SiteKind.defaultFor(drill) : asked;
+    }
+
+    private String page(IncidentDrills incident, SiteKind chosen) throws IOException {
+        String page = installed(context()).text(incident, chosen);
+        return site == null || chosen == SiteKind.lab
                 ? page
                 : new PageAddresses(sites().registry().etcdUrls(site)).fill(page);
     }
@@ -129,12 +143,19 @@ public final class RunbookCommand extends MusterCommand {
         return new RunbookFolder(context.home().resolve("runbooks"));
     }
 
-    private Path write(RunbookFolder folder, Drill drill, String page) {
+    /** Writes the file with a drill's name, if its page has another one. */
+    private Optional<Path> writePointer(RunbookFolder folder, Drill drill) {
+        return IncidentDrills.page(drill).equals(drill.name())
+                ? Optional.empty()
+                : Optional.of(write(folder, drill.name(), RunbookFile.pointer(drill, kindFor(drill))));
+    }
+
+    private Path write(RunbookFolder folder, String file, String page) {
         try {
-            folder.copyIfEdited(drill.name(), page)
+            folder.copyIfEdited(file, page)
                     .ifPresent(copy -> notice("Text outside the notes is replaced. The page as it was: "
                             + context().shorten(copy)));
-            return folder.write(drill.name(), page);
+            return folder.write(file, page);
         } catch (IOException e) {
             throw unwritable(folder, e);
         }

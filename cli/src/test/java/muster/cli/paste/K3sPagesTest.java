@@ -40,11 +40,7 @@ final class K3sPagesTest {
     private static final String LOSE =
             "systemctl kill --kill-whom=main -s KILL k3s || :; systemctl stop k3s; rm -r %s/db".formatted(SERVER);
 
-    private static final TestHosts HOSTS = host -> List.of(
-            "ssh",
-            "-F",
-            Objects.requireNonNull(System.getenv("MUSTER_TEST_SSH_CONFIG"), "MUSTER_TEST_SSH_CONFIG"),
-            host);
+    private static final TestHosts HOSTS = TestHosts.bySsh();
 
     private static final Map<String, String> ADDRESSES = new TreeMap<>();
 
@@ -170,7 +166,7 @@ final class K3sPagesTest {
 
         HOSTS.sh("n1", LOSE);
         mark("pasted-replace");
-        PastedPage down = page("k3s-quorum-loss", Map.of("MEMBER", address("n1")));
+        PastedPage down = page("etcd-quorum-loss", Map.of("MEMBER", address("n1")));
         down.assertStops("n1", down.blocks("Mitigate").getLast(), "empty cluster");
         page.followAllAfterSlips(K3sPagesTest::state);
         assertWhole("pasted-replace", settings);

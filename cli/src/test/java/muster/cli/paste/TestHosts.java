@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Servers on which a test is root. */
@@ -16,6 +17,15 @@ interface TestHosts {
 
     /** What a program printed on both streams, and its exit code. */
     record Printed(String text, int exit) {}
+
+    /** Returns the hosts of MUSTER_TEST_SSH_CONFIG. */
+    static TestHosts bySsh() {
+        return host -> List.of(
+                "ssh",
+                "-F",
+                Objects.requireNonNull(System.getenv("MUSTER_TEST_SSH_CONFIG"), "MUSTER_TEST_SSH_CONFIG"),
+                host);
+    }
 
     /** Returns the words that run the words after them on a host. */
     List<String> enter(String host);

@@ -17,6 +17,7 @@ import muster.catalog.shape.TextOrStructureShape;
 import muster.catalog.shape.ValueShape;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
+import muster.engine.drill.RunbookIncident;
 import muster.engine.drill.RunbookStep;
 
 /** Defines the fields of {@code runbook}. */
@@ -51,8 +52,21 @@ final class RunbookSyntax {
     private static final Field<String> AFTER =
             new Field<>("after", "What to do on the next day.", PROSE, Optional.of(""));
 
-    static final Fields<Runbook> SHAPE =
-            new Fields<>(List.of(PAGER, FIRST, DECIDE, MITIGATE, VERIFY, AFTER), RunbookSyntax::make);
+    private static final Field<String> INCIDENT = new Field<>(
+            "incident",
+            "The page's title; the drill's, unless it is given.",
+            new ProseShape(80, true),
+            Optional.of(""));
+
+    private static final Field<String> NOTICE = new Field<>(
+            "notice", "The symptom, for the index of the pages.", new ProseShape(160, true), Optional.of(""));
+
+    private static final Fields<Runbook> OWN =
+            new Fields<>(List.of(PAGER, FIRST, DECIDE, MITIGATE, VERIFY, AFTER, INCIDENT, NOTICE), RunbookSyntax::make);
+
+    /** The name of an incident whose page several drills share, or a runbook of the drill's own. */
+    static final ValueShape<Runbook> SHAPE =
+            new TextOrStructureShape<>(new Choice<>("shared incident", SharedRunbook.incidents(OWN)), OWN);
 
     private RunbookSyntax() {}
 
@@ -78,6 +92,7 @@ final class RunbookSyntax {
                 values.get(DECIDE),
                 values.get(MITIGATE),
                 values.get(VERIFY),
-                values.get(AFTER)));
+                values.get(AFTER),
+                new RunbookIncident("", values.get(INCIDENT), values.get(NOTICE))));
     }
 }

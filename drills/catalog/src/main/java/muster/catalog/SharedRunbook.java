@@ -6,10 +6,11 @@ import muster.catalog.shape.Keyword;
 import muster.catalog.shape.ListShape;
 import muster.catalog.shape.LocatedValue;
 import muster.catalog.shape.ValueShape;
+import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
 
-/** The steps and decisions that several runbooks share. One name can stand for several. */
+/** The runbooks that several drills share, and the steps and decisions that several runbooks share. */
 final class SharedRunbook {
 
     private static final SharedParts PARTS = new SharedParts("shared-runbook.yaml");
@@ -22,6 +23,17 @@ final class SharedRunbook {
 
     static List<Keyword<List<RunbookDecision>>> decisions() {
         return PARTS.keywords("decisions", "decision", list("decision", RunbookStepSyntax.DECISION));
+    }
+
+    static List<Keyword<Runbook>> incidents(ValueShape<Runbook> shape) {
+        return new SharedParts("shared-incidents.yaml")
+                .keywords("incidents", "runbook", shape).stream()
+                        .<Keyword<Runbook>>map(keyword -> keyword
+                                        instanceof
+                                        Keyword.WithoutValue<Runbook>(String name, String meaning, Runbook runbook)
+                                ? new Keyword.WithoutValue<>(name, meaning, runbook.sharedAs(name))
+                                : keyword)
+                        .toList();
     }
 
     private static <T> ValueShape<List<T>> list(String noun, ValueShape<T> shape) {

@@ -226,11 +226,11 @@ decisions:
   etcd-cut-off:
     - see: Every process runs. One member knows no leader, or is in another term.
       is: The network between the members is broken.
-      do: Repair the network, not etcd. See `etcd-leader-isolate`.
+      do: Repair the network, not etcd. See `etcd-network-partition`.
   etcd-unstable:
     - see: All members answer, and the term rises every few seconds or minutes.
       is: The leader is not heard in time, because of a slow disk, little CPU, or lost packets.
-      do: Compare disks and links of the members. See `etcd-lossy-link`.
+      do: Compare disks and links of the members. See `etcd-slow-writes`.
   etcd-no-space:
     - see: All members answer, one leads, and writes fail with "database space exceeded".
       is: etcd's quota is full. The disk is not.
@@ -242,7 +242,7 @@ decisions:
   k3s-no-quorum:
     - see: No server accepts a change, and `has_leader` is 0 on all that run.
       is: etcd has lost its quorum.
-      do: Bring servers back with their data. See `k3s-quorum-loss`.
+      do: Bring servers back with their data. See `etcd-quorum-loss`.
   k3s-lease:
     - see: The API answers within milliseconds, and new pods stay Pending or Deployments do not change.
       is: The lease of the scheduler or of the controller manager has no live holder.

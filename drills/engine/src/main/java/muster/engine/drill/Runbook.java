@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
  * @param mitigate the steps that end the outage; empty if the table of decisions says it all
  * @param verify how to verify that the incident is over
  * @param after what to do on the next day; may be empty
+ * @param incident the name, title and symptom of the page
  */
 public record Runbook(
         String pager,
@@ -20,13 +21,37 @@ public record Runbook(
         List<RunbookDecision> decide,
         List<RunbookStep> mitigate,
         List<RunbookStep> verify,
-        String after) {
+        String after,
+        RunbookIncident incident) {
 
     public Runbook {
         first = List.copyOf(first);
         decide = List.copyOf(decide);
         mitigate = List.copyOf(mitigate);
         verify = List.copyOf(verify);
+    }
+
+    /** Creates a runbook whose page has the name and the title of its drill. */
+    public Runbook(
+            String pager,
+            List<RunbookStep> first,
+            List<RunbookDecision> decide,
+            List<RunbookStep> mitigate,
+            List<RunbookStep> verify,
+            String after) {
+        this(pager, first, decide, mitigate, verify, after, RunbookIncident.NONE);
+    }
+
+    /** Returns a copy that is the page of this name for all drills that have it. */
+    public Runbook sharedAs(String page) {
+        return new Runbook(
+                pager,
+                first,
+                decide,
+                mitigate,
+                verify,
+                after,
+                new RunbookIncident(page, incident.title(), incident.notice()));
     }
 
     /** Creates a runbook without commands from four texts. */
@@ -51,7 +76,9 @@ public record Runbook(
                         .toList(),
                 with(mitigate, change),
                 with(verify, change),
-                change.apply(after));
+                change.apply(after),
+                new RunbookIncident(
+                        incident.sharedPage(), change.apply(incident.title()), change.apply(incident.notice())));
     }
 
     private static List<RunbookStep> with(List<RunbookStep> steps, UnaryOperator<String> change) {

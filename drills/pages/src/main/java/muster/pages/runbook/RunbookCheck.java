@@ -53,7 +53,9 @@ public final class RunbookCheck {
         Finder finder = new Finder(stamp.get(), problems);
         finder.source();
         finder.expiry(page);
-        finder.parts(page);
+        if (!RunbookFile.isPointer(page)) {
+            finder.parts(page);
+        }
         finder.notes(page);
         finder.commands(page);
         problems.sort((left, right) -> Integer.compare(left.line(), right.line()));

@@ -3,13 +3,16 @@ package muster.pages.runbook;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import muster.engine.drill.Drill;
+import muster.pages.markup.Markdown;
 import muster.pages.markup.Template;
 import muster.pages.runbook.RunbookRecording.Figure;
 
@@ -20,6 +23,8 @@ public final class RunbookFile {
 
     private static final Pattern STAMP =
             Pattern.compile("(?m)^<!-- runbook: drill=([a-z0-9-]+) site=([a-z0-9]+) source=([0-9a-f]+) -->");
+
+    private static final String POINTER = "<!-- leads to a shared page -->";
 
     private static final int SOURCE_DIGITS = 12;
 
@@ -35,14 +40,16 @@ public final class RunbookFile {
             boolean notes,
             RunbookGuide guide,
             boolean recorded,
-            String sentence,
-            List<Figure> figures,
-            String drill) {}
+            List<Cost> costs,
+            String drills) {}
+
+    /** What one drill measured. The title is empty if the page has only this drill. */
+    private record Cost(String title, String sentence, List<Figure> figures) {}
 
     /**
      * The first line of a page.
      *
-     * @param drill the drill's name
+     * @param drill the name of the drill, or of the page that several drills share
      * @param site the name of the kind of site
      * @param source a checksum of the generated text without notes
      */
@@ -55,23 +62,64 @@ public final class RunbookFile {
         }
     }
 
-    /** Returns the page of a drill for one kind of site. The same input gives the same text. */
+    /** Returns the page of a drill for one kind of site, with the figures of this drill alone. */
     public static String of(Drill drill, SiteKind kind, RunbookRecording recording) {
-        String text = REFERENCE
-                .matcher(TEMPLATE.fill(
-                        new Page(
-                                drill.title(),
-                                status(drill, kind, recording),
-                                true,
-                                new RunbookGuide(drill, kind, recording),
-                                recording.exists(),
-                                recording.sentence(),
-                                recording.figures(),
-                                drill.name()),
-                        Map.of()))
-                .replaceAll("[$1]($1.md)");
-        return "<!-- runbook: drill=%s site=%s source=%s -->\n%s"
-                .formatted(drill.name(), kind.name(), checksum(text), text);
+        return of(new IncidentDrills(List.of(drill)), kind, Map.of(drill.name(), recording));
+    }
+
+    /**
+     * Returns the page of an incident for one kind of site. The same input gives the same text.
+     *
+     * @param recordings what was recorded, by the name of the drill
+     */
+    public static String of(IncidentDrills incident, SiteKind kind, Map<String, RunbookRecording> recordings) {
+        List<Cost> costs = new ArrayList<>();
+        for (Drill drill : incident.drills()) {
+            RunbookRecording own = recordings.getOrDefault(drill.name(), RunbookRecording.NONE);
+            if (own.exists()) {
+                String title = "%s (%s, %s, %s)"
+                        .formatted(drill.title(), own.kind().servers(drill), own.servers(), own.date());
+                costs.add(new Cost(incident.drills().size() == 1 ? "" : title, own.sentenceFor(kind), own.figures()));
+            }
+        }
+        Drill first = incident.first();
+        RunbookRecording recording = recordings.getOrDefault(first.name(), RunbookRecording.NONE);
+        String text = TEMPLATE.fill(
+                new Page(
+                        incident.title(),
+                        status(first, kind, recording),
+                        true,
+                        new RunbookGuide(first, kind, recording),
+                        !costs.isEmpty(),
+                        costs,
+                        incident.drills().stream()
+                                .map(drill -> "`muster run %s`".formatted(drill.name()))
+                                .collect(Collectors.joining(", "))),
+                Map.of());
+        return stamped(incident.name(), kind, REFERENCE.matcher(text).replaceAll("[$1]($1.md)"));
+    }
+
+    /** Returns the file with the name of a drill whose page has another name. It leads there. */
+    public static String pointer(Drill drill, SiteKind kind) {
+        IncidentDrills incident = new IncidentDrills(List.of(drill));
+        return stamped(
+                drill.name(),
+                kind,
+                "# %s\n\n%s\n**Go to [%s](%s.md).** That page has the steps for this failure.\n"
+                        .formatted(
+                                Markdown.escape(drill.title()),
+                                POINTER,
+                                Markdown.escape(incident.title()),
+                                incident.name()));
+    }
+
+    /** Returns whether a file only leads to another page. */
+    public static boolean isPointer(String page) {
+        return page.contains(POINTER);
+    }
+
+    private static String stamped(String name, SiteKind kind, String text) {
+        return "<!-- runbook: drill=%s site=%s source=%s -->\n%s".formatted(name, kind.name(), checksum(text), text);
     }
 
     private static String status(Drill drill, SiteKind kind, RunbookRecording recording) {

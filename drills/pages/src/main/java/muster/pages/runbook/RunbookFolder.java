@@ -3,15 +3,19 @@ package muster.pages.runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import muster.engine.command.ForeignText;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.engine.json.Json;
 import muster.pages.error.PageError;
 import muster.pages.markup.EditedPage;
+import muster.pages.markup.Markdown;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 
@@ -27,8 +31,6 @@ public record RunbookFolder(Path path) {
 
     private static final String JSON = ".json";
 
-    private static final Pattern FIRST_SENTENCE = Pattern.compile("(?s)^(.*?[.])(?:\\s.*)?$");
-
     /** Returns the path of a drill's page. */
     public Path page(String drill) {
         return path.resolve(drill + ".md");
@@ -43,6 +45,19 @@ public record RunbookFolder(Path path) {
         Path own = recorded(kind).resolve(drill + JSON);
         Path file = Files.exists(own) ? own : recorded(SiteKind.lab).resolve(drill + JSON);
         return Files.exists(file) ? Json.read(RunbookRecording.class, Files.readString(file)) : RunbookRecording.NONE;
+    }
+
+    /**
+     * Returns the page of an incident for one kind of site, with the recordings of this folder.
+     *
+     * @throws IOException if a recording cannot be read
+     */
+    public String text(IncidentDrills incident, SiteKind kind) throws IOException {
+        Map<String, RunbookRecording> recordings = new HashMap<>();
+        for (Drill drill : incident.drills()) {
+            recordings.put(drill.name(), recording(drill.name(), kind));
+        }
+        return RunbookFile.of(incident.on(kind), kind, recordings);
     }
 
     /**
@@ -136,16 +151,14 @@ public record RunbookFolder(Path path) {
     }
 
     private static String table(List<Drill> drills) {
-        StringBuilder table = new StringBuilder("\n| What you notice first | Page |\n|---|---|\n");
-        drills.forEach(drill -> table.append("| %s | [%s](%s.md) |\n"
-                .formatted(firstSentence(drill.runbook().pager()), drill.name(), drill.name())));
-        return table + "\n";
-    }
-
-    private static String firstSentence(String text) {
-        return FIRST_SENTENCE
-                .matcher(text.strip().replaceAll("\\s+", " "))
-                .replaceAll("$1")
-                .replace("|", "\\|");
+        return IncidentDrills.of(drills).stream()
+                .sorted(Comparator.comparing(IncidentDrills::title, String.CASE_INSENSITIVE_ORDER))
+                .map(incident -> "| %s | [%s](%s.md) | %s |\n"
+                        .formatted(
+                                incident.symptom().replace("|", "\\|"),
+                                Markdown.escape(incident.title()),
+                                incident.name(),
+                                incident.drills().stream().map(Drill::name).collect(Collectors.joining(", "))))
+                .collect(Collectors.joining("", "\n| What you notice | Page | Drills |\n|---|---|---|\n", "\n"));
     }
 }

@@ -87,7 +87,7 @@ public final class RunbookGuide {
 
     /** Shared advice can refer to this very page. */
     private String withoutSelf(String action) {
-        return action.replaceAll(" (See|Go to) `%s`\\.".formatted(Pattern.quote(drill.name())), "");
+        return action.replaceAll(" (See|Go to) `%s`\\.".formatted(Pattern.quote(IncidentDrills.page(drill))), "");
     }
 
     private static String cell(String text) {

@@ -52,7 +52,9 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
             EditedPage page = EditedPage.read(file);
             AdrFile record = new AdrFile(page);
             if (RunbookFile.Stamp.of(page.text()).isPresent()) {
-                runbooks.add(name);
+                if (!RunbookFile.isPointer(page.text())) {
+                    runbooks.add(name);
+                }
             } else if (record.isFromRuns() && page.frontMatter().get("week").isPresent()) {
                 if (hasOwnText(page)) {
                     logs.add(name);

@@ -1,0 +1,352 @@
+# The runbooks that several drills share, because the person on call cannot tell their failures apart at first. Each is one page. The names are
+# part of the drill format: stored runs refer to them.
+incidents:
+  etcd-member-down:
+    incident: etcd member down
+    notice: One member does not answer. Writes hung for some seconds, or nobody noticed anything.
+    pager: |
+      If the leader died, writes to the Kubernetes API hang or fail for some seconds, then work again by themselves. Controllers log
+      "etcdserver: request timed out, possibly due to previous leader failure" or "etcdserver: no leader". If a follower died, or the leader
+      was stopped in order, only the clients of that member notice it. On K3s, the API server of that node is gone too. Pods run on.
+
+      An election alone fires none of the usual etcd alerts. The one for too few members fires after some minutes. With three members, no
+      redundancy is left.
+    first: [etcd-members, etcd-alarms, etcd-node]
+    decide:
+      - see: One member does not answer. The others name one leader, and the index rises.
+        is: One member is down. The cluster serves, and tolerates one loss less.
+        do: Do not touch the others. Read its log, then start it with the step below.
+      - see: No leader yet, a majority answers, and less than 4 s (K3s 20 s) have passed.
+        is: The election is still running. A split vote takes a second round.
+        do: Wait.
+      - see: No leader after that time, although a majority answers.
+        is: The members do not hear each other, or their disks are too slow.
+        do: Check port 2380 between the servers. See `etcd-network-partition`.
+      - see: Its machine does not answer either.
+        is: The machine or its network is down.
+        do: Get it back with its disk. There is time, but no second chance.
+      - see: The member ends right after each start, with an error about its data.
+        is: Its data is damaged or gone.
+        do: Replace the member while the majority works. See `etcd-member-replace`.
+      - see: A planned restart paused writes for seconds, and systemd reports `status=9/KILL`.
+        is: The process was killed, by a stop timeout or for lack of memory. An orderly stop costs milliseconds.
+        do: Find out what kills it before you restart the next server.
+      - etcd-no-quorum
+      - etcd-hangs
+      - etcd-unstable
+    mitigate:
+      - do: Start the member with its data. It fetches what it missed from the leader.
+        where: member
+        change: "{etcd-start}"
+    verify: [etcd-healthy, etcd-write]
+    after: |
+      Find the cause: memory, disk, or a person. A cluster of three without one member tolerates no further loss, so restart the next server
+      only after all voters have caught up. The leader does not return to its old place, and need not.
+
+      A client with a long deadline waits longer than the outage: a write that was sent to a follower just before it noticed fails only after
+      5 s plus twice the election timeout. That is 7 s with stock timers and 15 s with those of K3s. Shorter deadlines in clients help.
+
+      On K3s, do not trust the node condition `EtcdIsVoter` for this: the leader's K3s refreshes it only every few minutes. Look at the age of
+      its `lastHeartbeatTime`.
+  etcd-network-partition:
+    incident: etcd network partition
+    notice: Every etcd process runs, and some report "no leader" while the others serve.
+    pager: |
+      After a pause of at most one election, some clients work and others do not. Those of a member that is cut off get "etcdserver: request
+      timed out", and later "etcdserver: no leader". On K3s, kubectl hangs against that server. If whole nodes are cut off, they become NotReady
+      after 40 s to 55 s; five minutes later their pods start again in the larger group, while the old ones still run.
+
+      For about one election timeout, two members can say that they lead, in two terms. Only the one with the higher term can commit. A link
+      that fails in one direction looks healthy from one side.
+    first:
+      - do: Run all steps from a server of each side. Each side sees only itself, and only one can be right.
+      - etcd-members
+      - etcd-links
+      - do: Look for a packet filter that blocks port 2380. Compare it with a healthy server.
+        where: member
+        run: nft list ruleset | grep -nE '2380|drop|reject' | head -n 20
+        shows: Kubernetes writes many rules of its own. Look for rules with 2380 or the address of a peer.
+      - do: |
+          If only one direction fails, run `tcpdump -ni any 'tcp port 2380'` on both servers at the same time. Packets that one sends and the
+          other does not receive are lost in between. Check the reverse-path filter.
+        where: each
+        run: cat /proc/sys/net/ipv4/conf/all/rp_filter
+        shows: "`1` drops packets that arrive on another interface than the answer would use."
+    decide:
+      - see: One side has a leader and more than half of all voters.
+        is: The majority. It is the cluster.
+        do: Leave it alone. Send all clients there.
+      - see: One member or group knows no leader, or has a lower term.
+        is: It is cut off, or does not hear the leader. It can commit nothing.
+        do: Repair the network. Never reset this side while the other may be alive.
+      - see: One member has no leader, and the term rises every second or two.
+        is: A one-way link without pre-vote, the default before etcd 3.5. Each message that gets through topples the leader.
+        do: Stop that member until the network works. Then turn on `--pre-vote`.
+      - see: Neither side has a leader, and the number of voters is even.
+        is: Half of an even number is no majority.
+        do: Repair the network. Then run an odd number of voters.
+      - etcd-hangs
+      - etcd-no-quorum
+    mitigate:
+      - do: |
+          Take the smaller side out of load balancers and DNS. Before you force-delete pods of cut-off nodes, switch these nodes off or take
+          away their storage. Otherwise a pod of a StatefulSet can run twice.
+      - do: If the repair takes long, stop the member that is cut off, so that its clients go to the others. Do not restart the majority.
+        where: member
+        change: |
+          ! is_serving "$(this_server)" || refuse "this member reaches the quorum"
+          {etcd-halt}
+      - do: Start it again when the network works.
+        where: member
+        change: "{etcd-start}"
+    verify: [etcd-healthy, etcd-links]
+    after: |
+      Usual causes: a firewall rule from a package or a person, a security group, a route, a switch port, a changed address. Alert on
+      `etcd_server_has_leader == 0` for each member, not for the cluster.
+
+      Reads that need no quorum (`etcdctl get --consistency=s`, and lists of the Kubernetes API with `resourceVersion=0`) came from the past on
+      the smaller side. Check what was decided with them.
+
+      `--force-new-cluster` and `--cluster-reset` on the smaller side create a second cluster with other writes, and nothing can merge the two.
+      They are right only if the larger side is lost for good.
+  etcd-slow-writes:
+    incident: etcd writes are slow
+    notice: Writes take longer, evenly or now and then. No member is down; the leader may change again and again.
+    pager: |
+      On a lossy link, writes are slow and uneven: most take milliseconds, some 200 ms or more. etcd logs "apply request took too long" and
+      "leader failed to send out heartbeat on time", and the leader may change again and again.
+
+      On a long link, every write and every linearizable read takes longer by a fixed time, and twice that through a follower. Nothing fails,
+      and processors and disks are idle. In Kubernetes, rollouts and controllers that start are slow.
+    first:
+      - etcd-members
+      - do: How long is a round trip to each peer?
+        where: member
+        run: "ss -tin 'sport = :2380 or dport = :2380' | grep -oE ' rtt:[0-9.]+' | sort -t : -k 2 -rn | head -n 5"
+        shows: "`rtt` is in milliseconds, the longest first. Compare the members: the slow one is slow to all others."
+      - do: Which connections send packets again?
+        where: member
+        run: "ss -tin 'sport = :2380 or dport = :2380' | grep -oE 'retrans:[0-9]+/[0-9]+' | sort | uniq -c"
+        shows: "`retrans` counts packets that are being sent again, and all since the start. On a healthy link it is absent."
+      - do: Does the network card count errors?
+        where: member
+        run: cat /proc/net/dev
+        shows: Look at `errs` and `drop`. Run it twice. What counts is whether they rise.
+      - do: Or is it the disk? Compare the servers.
+        where: each
+        run: "{etcd-metrics} | grep -E '^etcd_disk_wal_fsync_duration_seconds_(sum|count)'"
+        shows: The sum divided by the count is the average time of a write to the disk. Above 0.01 s is too slow for etcd.
+    decide:
+      - see: Retransmissions rise to all peers of one member.
+        is: The link of that member loses packets.
+        do: Move the leadership away from it. Then repair cable, port, Wi-Fi or overlay network.
+      - see: The leader is far from both others. These are close to each other.
+        is: The leadership is in the wrong place.
+        do: Move it to a member that is close to another one. A write then waits only for the closer one.
+      - see: All round trips have grown.
+        is: The route has changed, or a link is congested.
+        do: Repair the network. etcd needs no change.
+      - see: Round trips are short, and the disk takes 10 ms or more.
+        is: A slow disk. It looks the same in etcd's log.
+        do: Move the leadership away. Find what else uses that disk.
+      - see: Small requests work, and large ones hang.
+        is: A wrong MTU.
+        do: Compare the MTU of the interfaces and of the overlay network.
+    mitigate:
+      - do: Move the leadership to a member with a good link and a fast disk.
+        change: "{etcd-move-leader}"
+    verify: [etcd-healthy]
+    after: |
+      Watch `etcd_network_peer_round_trip_time_seconds` and `etcd_server_leader_changes_seen_total` for an hour.
+
+      If a distance stays, set `--heartbeat-interval` to about one round trip and `--election-timeout` to ten, equal on all members. With
+      etcd's defaults (100 ms and 1000 ms), round trips of several hundred milliseconds cause elections. Longer timers also make each real
+      failover longer.
+  etcd-quorum-loss:
+    incident: etcd quorum lost
+    notice: Nothing can be changed through any server; kubectl times out. Pods keep running.
+    pager: |
+      Nothing can be changed through the Kubernetes API, and soon nothing can be read: "etcdserver: no leader", "request timed out", "context
+      deadline exceeded" or "connection refused". A server that is left may answer from its cache, so that dashboards look healthy and never
+      change. After some seconds K3s restarts there too, and cannot start alone.
+
+      Pods and Services keep running. Nothing is scheduled, replaced or renewed.
+    first:
+      - do: Count first, by ssh. Does etcd have a leader there? This works without etcdctl, and without a quorum.
+        where: each
+        run: "{etcd-metrics} | grep -E '^etcd_server_(has_leader|is_leader) '"
+        shows: "`has_leader 1` on a majority of the servers: etcd works. `0` or no answer everywhere: the quorum is lost."
+      - do: Query each member separately.
+        run: etcdctl endpoint status -w table
+        shows: |
+          Write down `RAFT TERM` and `RAFT INDEX` of each member that answers. The highest term, and among equals the highest index, has the
+          newest data. `member list` and `--cluster` need a quorum from etcd 3.5 on.
+      - etcd-node
+      - do: Is the data still there, also where the member is down?
+        where: each
+        run: ls -l {etcd-data}/member/wal
+        shows: Files that end in `.wal`. An empty or missing folder is lost data.
+    decide:
+      - see: Enough servers to make a majority still have their data.
+        is: A quorum that can come back. No acknowledged write is lost.
+        do: Start them, and do nothing else. This is worth hours of waiting for a machine.
+      - see: The data of a majority is gone for good.
+        is: A permanent loss.
+        do: Rebuild the cluster from the member with the newest data. See `k3s-quorum-loss-permanent`.
+      - see: All processes run, and none has a leader.
+        is: A broken network between all members.
+        do: Check port 2380. See `etcd-network-partition`.
+      - see: One server refuses connections, and the others serve.
+        is: The quorum is there.
+        do: See `etcd-member-down`.
+      - etcd-no-space
+    mitigate:
+      - do: Copy the data directory of every member that is down, before anything changes it.
+        where: member
+        change: "{etcd-copy}"
+      - do: Start the members that have their data. The cluster elects by itself as soon as a majority runs.
+        where: member
+        change: "{etcd-start}"
+    verify: [etcd-healthy, etcd-write, etcd-snapshot]
+    after: |
+      Find what the lost members shared: power, a switch, a disk that filled on all at the same pace, an upgrade. Look at what should have
+      happened meanwhile, such as CronJobs and the renewal of certificates.
+
+      On K3s, the node condition `EtcdIsVoter` keeps its last value without a quorum. It means nothing then.
+  k3s-server-down:
+    incident: K3s server down
+    notice: One node is NotReady, and a kubeconfig that names it gets "connection refused".
+    pager: |
+      kubectl hangs or fails for 5 s to 10 s if the server's etcd led, then works again. If its kubeconfig names the dead server, it keeps
+      failing with "connection refused" while the cluster is healthy. If only K3s died, pods run on, also on its node. After 40 s to 55 s the
+      node is NotReady, and five minutes later its pods are replaced. Until it is back, a cluster of three tolerates no further loss.
+    first:
+      - k3s-nodes
+      - k3s-servers
+      - do: Has the machine booted, and does K3s start at boot?
+        where: member
+        run: uptime -s; systemctl is-enabled k3s; systemctl is-active k3s
+      - k3s-log
+    decide:
+      - k3s-one-down
+      - see: The machine is up, and K3s is `disabled` or `inactive`.
+        is: K3s was stopped, or not started at boot.
+        do: Enable and start it with the step below.
+      - see: K3s starts again and again.
+        is: Its etcd member cannot start, or etcd is too slow for it.
+        do: Read the log. Check the disk first, then the certificates.
+      - see: The machine does not boot, or its etcd database is damaged.
+        is: A lost server.
+        do: Use its console. If its data is lost, see `etcd-member-replace`.
+      - k3s-no-quorum
+      - k3s-lease
+    mitigate:
+      - do: Point kubeconfigs and load balancers at a server that is up.
+      - do: Start K3s, also at each boot, if systemd has not done so after 5 s.
+        where: member
+        change: "{etcd-start}"
+    verify: [k3s-healthy]
+    after: |
+      Use an address that all servers share, such as a load balancer or a virtual IP, in every kubeconfig.
+
+      Reboot one server at a time. Drain it before (`kubectl drain NODE --ignore-daemonsets --delete-emptydir-data`), uncordon it afterwards, and
+      continue only when all etcd members have caught up.
+  k3s-lease-failover:
+    incident: Kubernetes scheduler or controllers stand still
+    notice: New pods stay Pending, or a Deployment does not change, for 13 s to 24 s, while the API answers.
+    pager: |
+      New pods stay Pending without an event; or a Deployment that was changed creates no pods, and a deleted pod is not replaced. This lasts
+      13 s to 24 s, while the API answers within milliseconds. Rollouts and Jobs stand still, and then catch up. It takes up to 10 s longer if
+      the same server led etcd.
+    first:
+      - k3s-leases
+      - do: Which pods wait?
+        run: kubectl get pods -A --field-selector=status.phase=Pending
+      - do: Has the controller seen the change?
+        run: kubectl get deployments -A -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,GENERATION:.metadata.generation,OBSERVED:.status.observedGeneration
+        shows: As long as the last two differ, no controller has seen the change.
+    decide:
+      - k3s-lease
+      - see: Pending pods have an event such as "Insufficient cpu".
+        is: The scheduler works, and finds no node.
+        do: Free resources or add a node.
+      - see: "`OBSERVED` has caught up, and pods are missing."
+        is: The controllers work. Something refuses the pods.
+        do: Read the events of the ReplicaSet. Quotas and admission webhooks are the usual reasons.
+      - see: The leases change their holders again and again.
+        is: A server cannot renew within 10 s, because its etcd is slow.
+        do: Check the disk of that server.
+      - k3s-no-quorum
+    mitigate:
+      - do: |
+          Wait. Another server takes the lease 15 s after its last renewal, and finds everything that was requested meanwhile. Do not delete
+          the lease, because a slow holder would act next to the new one.
+    verify:
+      - k3s-leases
+      - do: No pod is Pending.
+        run: kubectl get pods -A --field-selector=status.phase=Pending
+    after: |
+      If 24 s are too long for a workload, run more replicas, so that nothing must be replaced at once. Shorter leases are no solution. They
+      change hands whenever a disk is slow for a moment.
+  postgres-split-brain:
+    incident: PostgreSQL split brain
+    notice: Two servers accept writes. Rows that one client wrote are missing for another.
+    pager: |
+      No alert, unless one counts primaries. Some clients write to one server and some to the other, and each gets its acknowledgement. Rows that
+      one client wrote are missing for another. Monitoring that only asks whether there is a primary reports success.
+
+      It can also begin minutes after a failover that went well. The old primary was never dead: its virtual machine was suspended, or its disk
+      hung. It woke, executed what was waiting in its sockets, and acknowledged it on the old timeline.
+    first:
+      - postgres-roles
+      - do: Which timeline does each primary write?
+        where: each
+        run: '{psql} -c "SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_walfile_name(pg_current_wal_lsn()) END AS wal_file"'
+        shows: The first 8 digits of the file name are the timeline. The higher one was promoted later.
+      - do: Which clients does each server have?
+        where: each
+        run: |
+          {psql} -c "SELECT client_addr, count(*), max(state_change) AS last_active FROM pg_stat_activity WHERE backend_type = 'client backend' GROUP BY client_addr"
+        shows: The server with most clients usually has the writes that matter. Connection pools keep old connections, and look for no other primary.
+      - do: Did the old primary's machine stand still?
+        where: primary
+        run: "{postgres-log}"
+        shows: A gap between two times in the log is the pause.
+    decide:
+      - see: Two servers answer `f` to `pg_is_in_recovery()`, with one system identifier.
+        is: A split brain.
+        do: Choose the winner, usually the one with most clients. Follow the steps below at once.
+      - see: Both are primaries, and `system_identifier` differs.
+        is: Two different clusters. Somebody's address or DNS name is wrong.
+        do: Correct the address. Rewind nothing.
+      - see: The server with the lower timeline has a gap in its log.
+        is: An old primary that resumed.
+        do: It is the loser. Each second of it adds rows that will be lost.
+      - see: Most clients never left the server with the lower timeline.
+        is: The promotion was the mistake.
+        do: Keep that server. The promoted one loses.
+      - see: One server is the primary, and writes are missing.
+        is: A failover lost what the standby had not received.
+        do: See `postgres-failover`, section After.
+    mitigate:
+      - do: |
+          Keep clients away from the losing side at once: each second adds rows to reconcile. This makes new transactions read-only, and ends the
+          open ones. Either server can be the loser, whichever was promoted.
+        where: loser
+        change: "{postgres-read-only}"
+      - do: Save the losing side's rows in a form that you can read.
+        where: loser
+        change: "{postgres-dump}"
+      - do: Stop the losing side, also for the next boot. The steps after this one need the network between both servers.
+        where: loser
+        change: "{postgres-fence}"
+      - postgres-keep-copy
+      - postgres-rejoin
+      - do: |
+          Merge the saved rows together with the owner of the data. A row that both sides changed needs a person. Look for keys that both sequences
+          gave out.
+    verify: [postgres-healthy, postgres-write]
+    after: |
+      Close the gap: something must stop or isolate the old primary before a standby is promoted. PostgreSQL itself does not do that.
+      Promote only when the old primary is off for certain (power, hypervisor, or a block in the network), or let a watchdog on its server stop it
+      when it loses its lease. A longer timeout before the failover makes this rarer, and never impossible.
