@@ -44,6 +44,8 @@ drill() {
     check "the drill $name holds, and leaves its evidence and nothing else" all 'ended 0' 'left_all "$name"' \
         'same "$(grep -c "\"verdict\" : \"holds\"" "$scratch/out")" "$(grep -c "\"verdict\" :" "$scratch/out")"' \
         'printed "\"unhealed\" : \[ \]"' 'grep -q "workload-removed.*\"left\":0" "$MUSTER_STATE_HOME/runs/$name/latest/journal.jsonl"'
+    muster share "$name" --out "$scratch/shared.html" --overwrite
+    check "the run of $name can be shared" ended 0
 }
 
 # asked TIMES PROMPT: exit 0 if the terminal has shown the prompt that often.

@@ -2,12 +2,17 @@ package muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
+import muster.catalog.DrillReader;
+import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.JournalEntry;
+import muster.engine.history.RunCopy;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.json.Json;
@@ -15,6 +20,8 @@ import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ShareCommandTest {
 
@@ -48,6 +55,37 @@ class ShareCommandTest {
                 .contains("The etcd leader dies", "node-1", "192.0.2.1")
                 .doesNotContain(folder.toString(), "198.18.", ">n1<", "<a href")
                 .doesNotContainPattern("(src|href)=");
+    }
+
+    static Stream<Path> shippedDrills() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("..", "drills", "catalog"))) {
+            return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList().stream();
+        }
+    }
+
+    /** The evidence is that of a real run in the lab on the drill's kind of store. Its calls and samples are left out, to keep this quick. */
+    @ParameterizedTest
+    @MethodSource("shippedDrills")
+    void shippedDrill_isSharedWithoutTheNamesOfItsServers(Path file) throws Exception {
+        Drill drill = DrillReader.read(file).drill();
+        String recorded = drill.store().equals("postgres") ? RecordedState.POSTGRES_RUN : RecordedState.ETCD_RUN;
+        String name = recorded.substring(0, recorded.indexOf('/'));
+        RecordedState.copyTo(folder);
+        RunFolder source = new RunFolder(folder.resolve("runs").resolve(recorded));
+        Files.delete(source.history());
+        Files.delete(source.views());
+        RunFolder run = new StateFolder(folder).begin(drill.name() + "/2027-01-01T00-00-00Z");
+        RunCopy.write(source, run.path(), text -> text.equals(name) ? drill.name() : text);
+        Files.copy(file, run.drill());
+        Path page = folder.resolve("page.html");
+
+        Typed written = Typed.muster(folder, Map.of(), "share", drill.name(), "--out", page.toString());
+
+        assertThat(written.exit()).as(written.err()).isZero();
+        assertThat(Files.readString(page))
+                .contains("node-1", "In a real incident")
+                .doesNotContain("198.18.", "$LAB")
+                .doesNotContainPattern("\\bp[12]\\b");
     }
 
     @Test

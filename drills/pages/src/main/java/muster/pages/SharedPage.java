@@ -41,7 +41,7 @@ public final class SharedPage {
      * @param drill the text of the drill's file
      */
     public static String of(Report report, String drill) {
-        ReportView whole = ReportView.of(report, new Attachments(drill, null, null, List.of()));
+        ReportView whole = ReportView.of(report, new Attachments(drill, null, null, List.of(), true));
         List<Section> sections = new ArrayList<>();
         sections.add(GUIDE);
         whole.sections().stream()

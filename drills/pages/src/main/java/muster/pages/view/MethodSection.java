@@ -50,8 +50,9 @@ final class MethodSection {
     }
 
     private List<PageBlock> advice() {
-        RunbookGuide guide = new RunbookGuide(
-                report.drill(), SiteKind.ofRun(report.drill(), report.findings()), RunbookRecording.NONE);
+        // The lab's commands name its servers, for which a shared page has pseudonyms.
+        SiteKind kind = attachments.shared() ? SiteKind.defaultFor(report.drill()) : SiteKind.ofRun(report.drill(), report.findings());
+        RunbookGuide guide = new RunbookGuide(report.drill(), kind, RunbookRecording.NONE);
         return Stream.of(
                         new Fact("Decide", guide.decide()),
                         new Fact("What the pager shows", guide.pager()),
