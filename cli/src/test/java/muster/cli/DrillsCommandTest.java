@@ -44,6 +44,18 @@ class DrillsCommandTest {
     }
 
     @Test
+    void patternsOfTheStudyPlan_filterTheList() throws Exception {
+        assertThat(names("--teaches", "distributed-time")).contains("postgres-clock-jump").doesNotContain("etcd-leader-kill");
+        assertThat(names("cap-and-pacelc")).isEqualTo(names("--teaches", "cap-and-pacelc")).contains("etcd-partition-halves");
+        // The pattern is sharding, which no partition of the network teaches.
+        assertThat(names("--teaches", "partitioning")).isEmpty();
+
+        Typed unknown = Typed.muster(state, Map.of(), "drills", "--teaches", "cap");
+        assertThat(unknown.exit()).isEqualTo(64);
+        assertThat(unknown.err()).contains("cap-and-pacelc");
+    }
+
+    @Test
     void noMatch_isReportedOnStandardError() throws Exception {
         Typed none = Typed.muster(state, Map.of(), "drills", "no-such-word");
 

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "  muster drills",
             "  muster drills disk --store etcd",
+            "  muster drills --teaches cap-and-pacelc",
             "  muster drills --site prod",
             "  muster drills show etcd-quorum-loss"
         })
