@@ -23,10 +23,14 @@ public final class FindingsScreen {
      */
     public String show(Findings findings, String report) {
         StringBuilder screen = new StringBuilder("\n");
-        phases(screen, findings);
+        // The phases of several failovers cannot be told as one.
+        if (findings.rounds().isEmpty()) {
+            phases(screen, findings);
+        }
         if (!findings.secondary().isEmpty()) {
             screen.append(new SecondaryWorkloadScreen(style).show(findings)).append('\n');
         }
+        screen.append(FailoverTable.of(findings));
         Findings.WriteCounts writeCounts = findings.writeCounts();
         add(screen, "writes", accountsLine(writeCounts));
         add(

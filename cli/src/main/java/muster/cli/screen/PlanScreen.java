@@ -55,7 +55,7 @@ public final class PlanScreen {
             return "No fault is injected. Muster only measures.";
         }
         String targetText =
-                plan.faults().stream().map(Plan.PlannedFault::member).collect(Collectors.joining(", "));
+                plan.faults().stream().map(Plan.PlannedFault::member).distinct().collect(Collectors.joining(", "));
         String warning = plan.exceeds() ? " This exceeds the cluster's fault tolerance." : "";
         long recoversWithin = plan.faults().stream()
                 .mapToLong(fault -> fault.recoversWithin().toSeconds())

@@ -82,6 +82,14 @@ public sealed interface Prediction {
     }
 
     /**
+     * A standby is promoted while the primary runs, so that both accept writes.
+     *
+     * @param most the longest write outage, when one of them is rewound
+     */
+    @JsonTypeName("second-primary")
+    record SecondPrimary(Duration most) implements Prediction {}
+
+    /**
      * A majority is down, or refuses writes. Writes fail until the majority is back and has elected a leader.
      *
      * @param held how long the fault stays open
@@ -138,6 +146,7 @@ public sealed interface Prediction {
             case NoGap none -> none.most();
             case OneElection election -> election.mostTwoRounds();
             case Handover handover -> handover.most();
+            case SecondPrimary second -> second.most();
             case UntilRecovery until -> until.most();
             case Promotion promotion -> promotion.most();
             case LeaseTaken lease -> lease.mostWithElection();
@@ -156,6 +165,8 @@ public sealed interface Prediction {
                                 seconds(election.mostTwoRounds()));
             case Handover handover ->
                 "leadership is transferred: no writes for at most %s".formatted(seconds(handover.most()));
+            case SecondPrimary second ->
+                "the old primary keeps accepting writes: no pause of more than %s".formatted(seconds(second.most()));
             case UntilRecovery until ->
                 "writes WILL stop until the recovery after %s, at most %s in all"
                         .formatted(seconds(until.held()), seconds(until.most()));

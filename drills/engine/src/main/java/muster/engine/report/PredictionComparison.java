@@ -25,6 +25,7 @@ final class PredictionComparison {
             case Prediction.NoGap none -> within(gap, none.most(), "as predicted");
             case Prediction.OneElection election -> fits(election, gap);
             case Prediction.Handover handover -> within(gap, handover.most(), "within the prediction");
+            case Prediction.SecondPrimary second -> within(gap, second.most(), "as predicted");
             case Prediction.UntilRecovery until ->
                 shorter(gap, until.held())
                         ? "shorter than predicted"

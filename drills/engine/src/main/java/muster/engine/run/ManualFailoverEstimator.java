@@ -94,7 +94,7 @@ final class ManualFailoverEstimator {
                     "%spromotes a second primary beside %s: both WILL accept writes, and those of one side will be discarded%s"
                             .formatted(whole, primary, turn),
                     true,
-                    new Prediction.Handover(PROMOTION));
+                    new Prediction.SecondPrimary(PROMOTION));
         }
         Duration slower = faultGroup.stream()
                 .map(inject -> inject.fault().addedLatency())

@@ -81,6 +81,7 @@ class ManualFailoverEstimatorTest {
 
         assertThat(estimate.exceeds()).isTrue();
         assertThat(estimate.arithmetic()).contains("promotes a second primary beside p1: both WILL accept writes");
+        assertThat(estimate.prediction()).isEqualTo(new Prediction.SecondPrimary(Duration.ofSeconds(4)));
     }
 
     @Test

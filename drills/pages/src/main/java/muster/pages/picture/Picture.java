@@ -2,6 +2,7 @@ package muster.pages.picture;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -160,10 +161,10 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
                 .collect(Collectors.groupingBy(
                         FaultRecord::fault,
                         LinkedHashMap::new,
-                        Collectors.mapping(FaultRecord::member, Collectors.joining(", "))))
+                        Collectors.mapping(FaultRecord::member, Collectors.toCollection(LinkedHashSet::new))))
                 .entrySet()
                 .stream()
-                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .map(entry -> entry.getKey() + " " + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
         return faults.isEmpty() ? "fault, inferred" : faults;
     }
