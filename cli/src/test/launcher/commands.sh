@@ -42,8 +42,9 @@ muster report etcd-leader-kill -o json
 check "a report is written again from the evidence alone" all 'printed "muster.report/1"' 'sound "$scratch/out"' \
     'ended "$(exit_for "$scratch/out")"'
 
-printf '\ny\ny\nn\ny\n\ny\ny\ny\n\ny\ny\ny\n' | script -qec "'$muster' exam whiteboard" /dev/null >"$scratch/out" 2>&1
-check "the drawings of the exam are checked by their author" printed '9 of 10 points'
+printf '\ny\ny\nn\ny\ny\ny\ny\ny\ny\ny\n\ny\ny\ny\ny\ny\ny\n\ny\ny\ny\ny\ny\ny\n' |
+    script -qec "'$muster' exam whiteboard" /dev/null >"$scratch/out" 2>&1
+check "the drawings of the exam are checked by their author" printed '21 of 22 points'
 
 # Kills Muster after it has entered its new lab, before the second JVM can take that lab down.
 "$muster" observe >"$scratch/out" 2>&1 &

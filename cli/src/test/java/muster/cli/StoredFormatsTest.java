@@ -34,6 +34,7 @@ class StoredFormatsTest {
     private static final Map<String, String> FILES = new TreeMap<>(Map.ofEntries(
             Map.entry("commands", "muster.engine.history.TypedCommand"),
             Map.entry("exam", "muster.study.exam.ExamRecord"),
+            Map.entry("exercise", "muster.study.exam.ExerciseResult"),
             Map.entry("journal", "muster.engine.history.JournalEntry"),
             Map.entry("k3s-lab", "muster.lab.k3s.K3sFacts"),
             Map.entry("lab", "muster.lab.LabFacts"),

@@ -1,22 +1,23 @@
 package muster.cli.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import muster.cli.context.CliError;
+import muster.cli.exam.ExerciseChoice;
 import muster.cli.exam.ExerciseClock;
 import muster.cli.run.ReportFile;
 import muster.cli.screen.ExerciseScreen;
+import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
-import muster.engine.error.UserException;
-import muster.study.comparison.StoreComparison;
 import muster.study.exam.EssayFile;
-import muster.study.exam.ExamView;
+import muster.study.exam.Essays;
 import muster.study.exam.Exercise;
+import muster.study.exam.ExerciseResult;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,45 +25,66 @@ import picocli.CommandLine.Option;
 /** {@code muster exam articulate}. */
 @Command(
         name = "articulate",
-        description = "Write 1500 words in 90 minutes, with your own figures.",
+        description = "Write the exit test's essay: 1500 words in 90 minutes.",
         footer = {
             "",
             "Creates a Markdown file with the task and the figures of your runs. You write",
             "the answer in your editor; Muster shows the time and counts the words. At the",
-            "end you check the text yourself.",
+            "end you answer a checklist; 1350 words and 80% of its points pass.",
             "",
             "  muster exam articulate",
-            "  muster exam articulate --task 2 --out essay.md"
+            "  muster exam articulate --task exactly-once --out essay.md",
+            "  muster exam articulate --list"
         })
 public final class ExamArticulateCommand extends MusterCommand {
 
-    @Option(names = "--task", paramLabel = "N", description = "Number of the task (default: 1).")
-    private int task = 1;
+    @Option(
+            names = "--task",
+            paramLabel = "NAME",
+            completionCandidates = ExerciseChoice.EssayNames.class,
+            description = "Name or number of the task (default: billing).")
+    private @Nullable String task;
+
+    @Option(names = "--list", description = "List the tasks.")
+    private boolean list;
 
     @Option(names = "--out", paramLabel = "FILE", description = "File to write; an existing one is continued.")
     private @Nullable Path out;
 
     @Override
     public Integer call() throws IOException {
-        List<Exercise> essays = Exercise.essays();
-        if (task < 1 || task > essays.size()) {
-            throw UserException.usage(
-                    CliError.TASK_OUT_OF_RANGE.with(task, essays.size()), "muster exam articulate --task 1");
+        if (list) {
+            stdout().print(new ExerciseScreen(terminal().outStyle()).list(Essays.ALL, List.of(Essays.BILLING)));
+            return Exit.OK;
         }
+        Exercise essay = chosen();
         ExerciseClock clock = new ExerciseClock(context(), "muster exam articulate");
-        Exercise essay = essays.get(task - 1);
         EssayFile file = open(essay);
         terminal().err().print(new ExerciseScreen(terminal().errStyle()).task(essay));
         notice("  Write into " + context().shorten(file.path()) + "\n");
-        Duration taken = clock.run(essay, () -> "%d of %d words. ".formatted(file.words(), Exercise.WORDS));
-        List<String> ticked = clock.check(essay);
-        stdout().println("%d words in %s, %d of %d points of the checklist"
-                .formatted(
-                        file.words(),
-                        ExamView.clock(taken),
-                        ticked.size(),
-                        essay.checklist().size()));
+        Duration taken = clock.run(essay, () -> count(file));
+        ExerciseResult result = clock.judge(essay, taken, file.words());
+        stdout().print(new ExerciseScreen(terminal().outStyle()).result(result));
+        String after = essay.equals(Essays.BILLING) ? "muster exam whiteboard" : "muster progress";
+        notice("Next: " + (result.passed() ? after : Suggestion.of("muster exam articulate --out %s", file.path())));
         return Exit.OK;
+    }
+
+    /** A file that is continued keeps its task. */
+    private Exercise chosen() throws IOException {
+        if (task != null) {
+            return ExerciseChoice.find(context(), Essays.ALL, task);
+        }
+        return out == null ? Essays.BILLING : new EssayFile(out).exercise().orElse(Essays.BILLING);
+    }
+
+    private static String count(EssayFile file) {
+        try {
+            return "%d of %d words. ".formatted(file.words(), Exercise.WORDS);
+        } catch (UncheckedIOException _) {
+            // Some editors save by replacing the file. The count at the end reports a file that stays away.
+            return "The file cannot be read. ";
+        }
     }
 
     private EssayFile open(Exercise essay) throws IOException {
@@ -76,7 +98,7 @@ public final class ExamArticulateCommand extends MusterCommand {
                 : out;
         if (!Files.exists(path)) {
             Files.createDirectories(path.toAbsolutePath().getParent());
-            EssayFile.create(path, essay, StoreComparison.of("postgres", "etcd", ReportFile.all(state())));
+            EssayFile.create(path, essay, ReportFile.all(state()));
         }
         return new EssayFile(path);
     }

@@ -92,6 +92,7 @@ public enum CliError implements ErrorTemplate {
     MINUTES_OUT_OF_RANGE("number-out-of-range", "--minutes: {value} is not between 1 and {max}"),
     TASK_OUT_OF_RANGE("number-out-of-range", "--task: {value} is not between 1 and {max}"),
     UNKNOWN_PATTERN("no drill teaches {word}; the patterns of the study plan are: {patterns}"),
+    UNKNOWN_TASK("no task is called {task}; there are: {tasks}"),
     WINDOW_OUT_OF_RANGE("number-out-of-range", "--window-days: {value} is not between 1 and {max}"),
     ONE_SITE_ONLY("--site: only muster status accepts several sites"),
     STATEFULSET_NEEDS_ONE_SITE("one-site-only", "--statefulset needs exactly one --site"),

@@ -1,7 +1,9 @@
 package muster.cli.exam;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,10 +11,13 @@ import java.util.function.Supplier;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
+import muster.cli.screen.ExerciseScreen;
 import muster.cli.screen.LiveLine;
 import muster.engine.error.UserException;
 import muster.study.exam.ExamView;
 import muster.study.exam.Exercise;
+import muster.study.exam.ExerciseResult;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the time while a person works on an exercise, and then asks the questions of its checklist. */
 public final class ExerciseClock {
@@ -52,15 +57,29 @@ public final class ExerciseClock {
                 : ExamView.clock(left) + " left";
     }
 
-    /** Asks every question of the checklist, and returns those that the person answered with yes. */
-    public List<String> check(Exercise exercise) {
+    /**
+     * Asks every question of the checklist, and saves the result. An essay with hardly any words gets no questions.
+     *
+     * @param words the length of an essay; null for a drawing
+     */
+    public ExerciseResult judge(Exercise exercise, Duration taken, @Nullable Long words) throws IOException {
         List<String> ticked = new ArrayList<>();
-        for (String question : exercise.checklist()) {
-            String answer = new TerminalPrompt(context).ask("  %s [y/N] ".formatted(question));
-            if (Objects.requireNonNullElse(answer, "").matches("[yY].*")) {
-                ticked.add(question);
+        if (words == null || words >= Exercise.FEWEST_WORDS) {
+            for (String question : exercise.checklist()) {
+                String answer = new TerminalPrompt(context)
+                        .ask(new ExerciseScreen(context.terminal().errStyle()).question(question));
+                if (Objects.requireNonNullElse(answer, "").matches("[yY].*")) {
+                    ticked.add(question);
+                }
             }
         }
-        return ticked;
+        ExerciseResult result = ExerciseResult.of(
+                exercise,
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                taken.truncatedTo(ChronoUnit.SECONDS),
+                words,
+                ticked);
+        result.write(context.state().exams());
+        return result;
     }
 }

@@ -3,8 +3,13 @@ package muster.study.exam;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import muster.engine.check.Quantities;
+import muster.engine.report.JudgedRun;
 import muster.pages.MarkdownPage;
 import muster.pages.markup.EditedPage;
 import muster.pages.markup.PageFile;
@@ -24,20 +29,56 @@ public record EssayFile(Path path) {
     private static final Pattern ANSWER = Pattern.compile("(?im)^#+ *answer[ \t#:]*$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.,'’/_-]*");
 
-    private record Page(String title, String task, PageTable figures) {}
+    private static final int MOST_RUNS = 5;
+
+    private record Page(String title, String task, PageTable figures, List<String> unknown) {}
 
     /**
      * Creates the file.
      *
-     * @param figures what the writer has measured
+     * @param runs what the writer has measured
      * @throws IOException if it cannot be written
      */
-    public static void create(Path path, Exercise exercise, StoreComparison figures) throws IOException {
+    public static void create(Path path, Exercise exercise, List<JudgedRun> runs) throws IOException {
         PageFile.put(
                 path,
                 TEMPLATE.fill(
-                        new Page(exercise.title(), exercise.task(), ComparisonView.overview(figures)),
+                        new Page(
+                                exercise.title(),
+                                exercise.task(),
+                                ComparisonView.overview(StoreComparison.of("postgres", "etcd", runs)),
+                                exercise.equals(Essays.EXACTLY_ONCE) ? unknownOutcomes(runs) : List.of()),
                         MarkdownPage.HELPERS));
+    }
+
+    /** A write whose client got no answer, and that the store applied or not, is the evidence against exactly-once delivery. */
+    private static List<String> unknownOutcomes(List<JudgedRun> runs) {
+        List<String> found = runs.stream()
+                .filter(run -> run.findings().writeCounts().readBack()
+                        && run.findings().writeCounts().unknown() > 0)
+                .sorted(Comparator.comparingLong(
+                                (JudgedRun run) -> run.findings().writeCounts().unknownApplied())
+                        .reversed())
+                .limit(MOST_RUNS)
+                .map(run -> "%s: %s had an unknown outcome; the store had applied %d of them."
+                        .formatted(
+                                run.run(),
+                                Quantities.count(run.findings().writeCounts().unknown(), "write"),
+                                run.findings().writeCounts().unknownApplied()))
+                .toList();
+        return found.isEmpty()
+                ? List.of(
+                        "No run of yours has a write with an unknown outcome. This one makes some: muster run postgres-sync-standby-lost")
+                : found;
+    }
+
+    /** Returns the exercise whose title the file has as a heading; empty if it has none, or does not exist. */
+    public Optional<Exercise> exercise() throws IOException {
+        return EditedPage.find(path).stream()
+                .flatMap(page -> page.body().lines())
+                .filter(line -> line.startsWith("#"))
+                .flatMap(heading -> Essays.ALL.stream().filter(essay -> heading.contains(essay.title())))
+                .findFirst();
     }
 
     /** Returns the number of words of the answer, without the task and the figures. */
