@@ -75,11 +75,12 @@ class AdrCommandTest {
     @Test
     void progress_countsRunsAndTicks() throws Exception {
         assertThat(muster("progress").out())
-                .contains("1 of 13 items are complete", "etcd-leader-kill, 2026-12-20")
-                .contains("muster run etcd-quorum-loss");
+                .contains("0 of 17 items are complete", "etcd-leader-kill, 2026-12-20")
+                .contains("muster run postgres-failover");
         assertThat(muster("progress").err()).contains("muster progress --notes DIR");
         assertThat(muster("progress", "--notes", state.toString()).err()).isEmpty();
-        assertThat(muster("progress", "--tick", "lose-quorum").out()).contains("2 of 13", "by hand");
+        assertThat(muster("progress", "--tick", "lose-quorum").out()).contains("0 of 17", "by hand: lose-quorum");
+        assertThat(muster("progress", "--tick", "ddia").out()).contains("1 of 17", "by hand: ddia");
         assertThat(muster("progress", "--tick", "sleep").exit()).isEqualTo(Exit.USAGE);
         assertThat(muster("progress", "--notes", "no-such-folder").exit()).isEqualTo(Exit.USAGE);
         assertThat(muster("progress", "-o", "json").out()).contains("\"schema\" : \"muster.progress/1\"");

@@ -3,24 +3,19 @@ package muster.cli.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import muster.cli.context.CliError;
-import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
-import muster.cli.screen.TextTable;
+import muster.cli.screen.ProgressScreen;
+import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.json.Json;
-import muster.study.history.HistoryFiles;
 import muster.study.progress.ManualTicks;
+import muster.study.progress.StudyEvidence;
 import muster.study.progress.StudyItem;
-import muster.study.progress.StudyPages;
 import muster.study.progress.StudyProgress;
-import muster.study.progress.StudyProgress.Item;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,20 +28,18 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Runs count if their checks were decided. A log counts if you wrote in it, and",
-            "a decision record if you accepted it. Tick what you did elsewhere by hand.",
+            "a decision record if you accepted it. Essays and whiteboard tasks count if you",
+            "passed them. Tick what you did elsewhere by hand.",
             "",
             "  muster progress --notes ~/notes",
-            "  muster progress --tick fill-disk"
+            "  muster progress --tick ddia"
         })
 public final class ProgressCommand extends MusterCommand {
-
-    /** The width that the other columns leave. */
-    private static final int DETAIL = 37;
 
     @Option(
             names = "--notes",
             paramLabel = "DIR",
-            description = "Folder with your logs, runbooks and decision records.")
+            description = "Folder with your notes, logs, runbooks and decision records.")
     private List<Path> notes = List.of();
 
     @Option(names = "--tick", paramLabel = "ITEM", description = "Item to tick by hand; -o json lists the names.")
@@ -60,24 +53,26 @@ public final class ProgressCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
-        List<Path> folders = new ArrayList<>(List.of(state().logs(), state().decisions(), state().runbooks()));
         for (Path folder : notes) {
             if (!Files.isDirectory(folder)) {
                 throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with("--notes", folder), "muster progress");
             }
-            folders.add(folder);
         }
-        StudyProgress progress = StudyProgress.of(
-                HistoryFiles.read(state(), Instant.now()), StudyPages.in(folders, this::notice), ticks().items());
-        if (format.json()) {
-            stdout().println(Json.writeIndented(progress));
-        } else {
-            show(terminal(), progress);
-        }
+        List<String> ticked = ticks().items();
+        StudyProgress progress =
+                StudyProgress.of(StudyEvidence.read(state(), notes, this::notice), ticked, runbookFolder());
+        format.print(terminal(), progress, style -> new ProgressScreen(style).show(progress));
         if (notes.isEmpty() && progress.items().stream().anyMatch(item -> item.needed() > 1 && !item.done())) {
             notice("To count pages in a folder of yours: muster progress --notes DIR");
         }
         return Exit.OK;
+    }
+
+    /** Returns a folder in which this command finds runbooks. A shell expands the tilde only outside quotes. */
+    private Suggestion runbookFolder() {
+        Path folder = notes.isEmpty() ? state().runbooks() : notes.getFirst();
+        String shortened = context().shorten(folder);
+        return shortened.startsWith("~/") ? Suggestion.of("~/%s", shortened.substring(2)) : Suggestion.of("%s", folder);
     }
 
     private ManualTicks ticks() throws IOException {
@@ -108,32 +103,5 @@ public final class ProgressCommand extends MusterCommand {
                                         .map(StudyItem::id)
                                         .collect(Collectors.joining(", "))),
                         "muster progress"));
-    }
-
-    private static void show(Terminal terminal, StudyProgress progress) {
-        terminal.out()
-                .println(terminal.outStyle()
-                        .strong("%d of %d items are complete"
-                                .formatted(progress.done(), progress.items().size())));
-        TextTable table = new TextTable(false, false, false);
-        progress.items().forEach(item -> table.row(item.done() ? "✓" : " ", item.title(), detail(item)));
-        table.lines()
-                .forEach(line -> terminal.out()
-                        .println(line.replaceFirst("✓", terminal.outStyle().good("✓"))));
-    }
-
-    /** Returns what completed an item, or the command that serves it. */
-    private static String detail(Item item) {
-        if (item.byHand()) {
-            return "by hand";
-        }
-        if (item.done()) {
-            String first = item.evidence().getFirst();
-            // The end has the date of a run, or the name of a file.
-            return first.length() > DETAIL ? "…" + first.substring(first.length() - DETAIL + 1) : first;
-        }
-        return item.needed() == 1
-                ? item.command()
-                : "%d of %d: %s".formatted(item.evidence().size(), item.needed(), item.command());
     }
 }

@@ -4,7 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,20 +21,29 @@ import muster.pages.runbook.RunbookFile;
 /**
  * The pages of a person that count for the study plan, by the names of their files.
  *
- * @param runbooks the runbook pages
+ * @param runbooks the runbook pages, by their drill
  * @param decisions the decision records from runs that a person has accepted
  * @param logs the weekly logs in which a person has written
+ * @param comparisons the comparisons with a conclusion
+ * @param patterns the names of the plan's patterns for which there is a note with text
  */
-public record StudyPages(List<String> runbooks, List<String> decisions, List<String> logs) {
+public record StudyPages(
+        Map<String, String> runbooks,
+        List<String> decisions,
+        List<String> logs,
+        List<String> comparisons,
+        List<String> patterns) {
 
     private static final int DEPTH = 4;
 
     private static final Set<String> NOT_ACCEPTED = Set.of("proposed", "rejected");
 
     public StudyPages {
-        runbooks = List.copyOf(runbooks);
+        runbooks = Map.copyOf(runbooks);
         decisions = List.copyOf(decisions);
         logs = List.copyOf(logs);
+        comparisons = List.copyOf(comparisons);
+        patterns = List.copyOf(patterns);
     }
 
     /**
@@ -40,7 +54,9 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
      * @throws IOException if a file cannot be read
      */
     public static StudyPages in(List<Path> folders, Consumer<String> notCounted) throws IOException {
-        List<String> runbooks = new ArrayList<>();
+        Map<String, String> runbooks = new HashMap<>();
+        List<String> comparisons = new ArrayList<>();
+        Set<String> patterns = new HashSet<>();
         List<String> decisions = new ArrayList<>();
         List<String> logs = new ArrayList<>();
         for (Path file : files(folders)) {
@@ -51,10 +67,17 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
             }
             EditedPage page = EditedPage.read(file);
             AdrFile record = new AdrFile(page);
-            if (RunbookFile.Stamp.of(page.text()).isPresent()) {
+            Optional<RunbookFile.Stamp> stamp = RunbookFile.Stamp.of(page.text());
+            if (hasOwnText(page)) {
+                patterns.add(patternName(name));
+            }
+            if (stamp.isPresent()) {
                 if (!RunbookFile.isPointer(page.text())) {
-                    runbooks.add(name);
+                    runbooks.put(stamp.get().drill(), name);
                 }
+            } else if (MarkedText.NOTES.in(page.text()).keySet().stream()
+                    .anyMatch(marker -> marker.contains("notes: conclusion"))) {
+                comparisons.add(name);
             } else if (record.isFromRuns() && page.frontMatter().get("week").isPresent()) {
                 if (hasOwnText(page)) {
                     logs.add(name);
@@ -66,7 +89,20 @@ public record StudyPages(List<String> runbooks, List<String> decisions, List<Str
                 decisions.add(name);
             }
         }
-        return new StudyPages(runbooks, decisions, logs);
+        return new StudyPages(
+                runbooks,
+                decisions,
+                logs,
+                comparisons,
+                StudyPattern.ids().stream().filter(patterns::contains).toList());
+    }
+
+    /** In Obsidian, the name of a file is the title of its note, such as "CAP and PACELC.md". */
+    private static String patternName(String file) {
+        return file.substring(0, file.length() - ".md".length())
+                .strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[ _-]+", "-");
     }
 
     private static List<Path> files(List<Path> folders) throws IOException {

@@ -1,25 +1,32 @@
 package muster.study.progress;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import muster.study.history.PastRun;
-import muster.study.history.RunHistory;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import muster.engine.command.Suggestion;
+import muster.study.exam.Drawings;
+import muster.study.exam.Essays;
+import muster.study.exam.Exercise;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress in the study plan. {@code muster progress -o json} prints this record.
  *
  * @param schema {@link #SCHEMA}
- * @param done the number of complete items
- * @param items all items, in the plan's order
+ * @param done the number of complete items of the plan
+ * @param total the number of items of the plan
+ * @param items the items of the plan in its order, then the further drills, which neither number counts
  */
-public record StudyProgress(String schema, long done, List<Item> items) {
+public record StudyProgress(String schema, long done, long total, List<Item> items) {
 
     /** The name and version of this record's format. */
     public static final String SCHEMA = "muster.progress/1";
 
-    private static final int LAST_DECIDED_EXIT = 1;
+    /** The pages for an etcd member that is down. Earlier versions wrote one for each drill. */
+    private static final List<String> MEMBER_DOWN_PAGES =
+            List.of("etcd-member-down", "k3s-server-down", "etcd-follower-kill", "etcd-leader-kill", "k3s-server-kill");
 
     public StudyProgress {
         items = List.copyOf(items);
@@ -29,13 +36,23 @@ public record StudyProgress(String schema, long done, List<Item> items) {
      * One item of the plan.
      *
      * @param id its name for {@code --tick}
+     * @param part where it stands in the plan
      * @param title what to do
-     * @param needed the number of runs or pages that complete it
-     * @param evidence the runs or pages that count, with the date of a run
+     * @param needed the number of runs, results or pages that complete it
+     * @param evidence those that count, the oldest first
      * @param byHand true if a person ticked it
-     * @param command the command that serves it
+     * @param missing what it lacks besides the command; null if the command is all
+     * @param command the command that serves it next
      */
-    public record Item(String id, String title, int needed, List<String> evidence, boolean byHand, String command) {
+    public record Item(
+            String id,
+            StudyItem.Part part,
+            String title,
+            int needed,
+            List<String> evidence,
+            boolean byHand,
+            @Nullable String missing,
+            String command) {
 
         /** True if the evidence suffices, or if a person ticked the item. */
         public boolean done() {
@@ -43,53 +60,100 @@ public record StudyProgress(String schema, long done, List<Item> items) {
         }
     }
 
+    /** What counts for an item, and how to go on. */
+    private record Found(List<String> evidence, @Nullable String missing, String command) {}
+
+    /** One of the things that an item needs. */
+    private record Piece(Optional<String> evidence, String command) {}
+
     /**
      * Compares the plan with the evidence.
      *
-     * @param history all runs; those that failed or are undecided do not count
-     * @param pages the pages that a person has written
      * @param ticked the ids of the items that a person ticked
+     * @param folder the folder into which the suggested commands write runbooks, as it is typed in a shell
      */
-    public static StudyProgress of(RunHistory history, StudyPages pages, List<String> ticked) {
-        List<Item> items = Arrays.stream(StudyItem.values())
-                .map(item -> new Item(
-                        item.id(),
-                        item.title(),
-                        item.needed(),
-                        evidence(item, history, pages),
-                        ticked.contains(item.id()),
-                        item.command()))
+    public static StudyProgress of(StudyEvidence evidence, List<String> ticked, Suggestion folder) {
+        List<Item> items = new ArrayList<>();
+        for (StudyItem item : StudyItem.values()) {
+            Found found = find(item, evidence, folder);
+            boolean byHand = ticked.contains(item.id());
+            items.add(new Item(
+                    item.id(),
+                    item.part(),
+                    item.title(),
+                    item.needed(),
+                    found.evidence(),
+                    byHand,
+                    byHand || found.evidence().size() >= item.needed() ? null : found.missing(),
+                    found.command()));
+        }
+        ticked.stream()
+                .filter(id -> Arrays.stream(StudyItem.values())
+                        .noneMatch(item -> item.id().equals(id)))
+                .forEach(id -> items.add(
+                        new Item(id, StudyItem.Part.FURTHER, id, 1, List.of(), true, null, "muster progress")));
+        List<Item> plan = items.stream()
+                .filter(item -> item.part() != StudyItem.Part.FURTHER)
                 .toList();
-        return new StudyProgress(SCHEMA, items.stream().filter(Item::done).count(), items);
+        return new StudyProgress(SCHEMA, plan.stream().filter(Item::done).count(), plan.size(), items);
     }
 
-    private static List<String> evidence(StudyItem item, RunHistory history, StudyPages pages) {
+    private static Found find(StudyItem item, StudyEvidence evidence, Suggestion folder) {
+        StudyPages pages = evidence.pages();
         return switch (item) {
-            case RUNBOOKS -> pages.runbooks();
-            case DECISION -> pages.decisions();
-            case LOG -> pages.logs();
-            case KILL_MEMBER,
-                    LOSE_QUORUM,
-                    REPLACE_MEMBER,
-                    PARTITION,
-                    FILL_DISK,
-                    MAINTENANCE,
-                    FAILOVER,
-                    SPLIT_BRAIN,
-                    DURABILITY,
-                    REBUILD_STANDBY ->
-                history.drills().stream()
-                        .flatMap(drill -> drill.runs().stream())
-                        .filter(run -> item.drills().contains(run.drill())
-                                && run.exit() <= LAST_DECIDED_EXIT
-                                && run.excluded() == null)
-                        .map(StudyProgress::describe)
-                        .distinct()
-                        .toList();
+            case TABLES -> passed(item, evidence, Drawings.TABLES);
+            case EXACTLY_ONCE -> passed(item, evidence, Essays.EXACTLY_ONCE);
+            case CAP_IN_DEPTH -> passed(item, evidence, Drawings.CAP_IN_DEPTH);
+            case COMPARISON ->
+                new Found(pages.comparisons(), "Write your conclusion into the page of:", item.command());
+            case RUNBOOKS ->
+                all(
+                        runbook(pages, List.of("postgres-failover"), "postgres-failover", folder),
+                        runbook(pages, MEMBER_DOWN_PAGES, "etcd-leader-kill", folder));
+            case DECISION -> new Found(pages.decisions(), "Set \"status: accepted\" in the page of:", item.command());
+            case LOG -> new Found(pages.logs(), null, item.command());
+            case EXIT_TEST ->
+                all(
+                        new Piece(evidence.build(), item.command()),
+                        new Piece(evidence.passed("articulate", List.of(Essays.BILLING)), "muster exam articulate"),
+                        new Piece(evidence.passed("whiteboard", Drawings.EXIT_TEST), "muster exam whiteboard"));
+            case PATTERNS -> patterns(item, pages);
+            default -> new Found(evidence.runsOf(item.drills()), null, item.command());
         };
     }
 
-    private static String describe(PastRun run) {
-        return "%s, %s".formatted(run.drill(), LocalDate.ofInstant(run.started(), ZoneOffset.UTC));
+    private static Found passed(StudyItem item, StudyEvidence evidence, Exercise exercise) {
+        return all(new Piece(evidence.passed(exercise.id(), List.of(exercise)), item.command()));
+    }
+
+    private static Piece runbook(StudyPages pages, List<String> names, String drill, Suggestion folder) {
+        return new Piece(
+                names.stream()
+                        .flatMap(name -> Optional.ofNullable(pages.runbooks().get(name)).stream())
+                        .findFirst(),
+                Suggestion.of("muster runbook %s --out %s", drill, folder).text());
+    }
+
+    private static Found all(Piece... pieces) {
+        return new Found(
+                Arrays.stream(pieces)
+                        .flatMap(piece -> piece.evidence().stream())
+                        .toList(),
+                null,
+                Arrays.stream(pieces)
+                        .filter(piece -> piece.evidence().isEmpty())
+                        .findFirst()
+                        .orElse(pieces[0])
+                        .command());
+    }
+
+    private static Found patterns(StudyItem item, StudyPages pages) {
+        List<String> open = StudyPattern.ids().stream()
+                .filter(pattern -> !pages.patterns().contains(pattern))
+                .toList();
+        return new Found(
+                pages.patterns(),
+                open.stream().collect(Collectors.joining(", ", "One file NAME.md in your notes for each of: ", "")),
+                open.isEmpty() ? item.command() : "muster drills --teaches " + open.getFirst());
     }
 }
