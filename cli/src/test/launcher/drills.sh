@@ -104,7 +104,8 @@ if [ "$(id -u)" != 0 ]; then
         "$muster" lab up >/dev/null 2>&1
         press_enter 'and press Enter: \|check again: ' 'again: muster practice'
     ) | script -qec "'$muster' practice --seed 59" /dev/null >"$scratch/out" 2>&1
-    check "a person finds and repairs a failure, and gets the times" all 'printed "You repaired it"' 'printed "m2: its process ended"' 'printed "1 wrong"'
+    check "a person finds and repairs a failure, and gets the times" all 'printed "You repaired it"' 'printed "m2: its process ended"' 'printed "1 wrong"' \
+        'printed "muster runbook etcd-.* --site lab"'
     # Enter runs the next command of the page.
     : >"$scratch/out"
     press_enter 'Enter runs it' 'and verified it\|ended the\|recovered the lab\|recovery failed' |

@@ -45,8 +45,12 @@ class DrillsCommandTest {
 
     @Test
     void patternsOfTheStudyPlan_filterTheList() throws Exception {
-        assertThat(names("--teaches", "distributed-time")).contains("postgres-clock-jump").doesNotContain("etcd-leader-kill");
-        assertThat(names("cap-and-pacelc")).isEqualTo(names("--teaches", "cap-and-pacelc")).contains("etcd-partition-halves");
+        assertThat(names("--teaches", "distributed-time"))
+                .contains("postgres-clock-jump")
+                .doesNotContain("etcd-leader-kill");
+        assertThat(names("cap-and-pacelc"))
+                .isEqualTo(names("--teaches", "cap-and-pacelc"))
+                .contains("etcd-partition-halves");
         // The pattern is sharding, which no partition of the network teaches.
         assertThat(names("--teaches", "partitioning")).isEmpty();
 

@@ -38,19 +38,23 @@ public final class ExamCheckCommand extends MusterCommand {
         ExamRecord exam = read(result);
         List<Grade> found =
                 exam.marks().isEmpty() ? List.of() : regrade(exam.marks().getFirst());
-        if (found.equals(exam.marks())) {
+        if (withoutHints(found).equals(withoutHints(exam.marks()))) {
             stdout().println("%s matches the evidence: %d of %d tasks passed"
                     .formatted(context().shorten(result), exam.passed(), found.size()));
             return Exit.OK;
         }
         for (Grade grade : found) {
-            if (!exam.marks().contains(grade)) {
+            if (!withoutHints(exam.marks()).contains(grade.withoutHint())) {
                 stdout().println("%s: the evidence shows: %s. %s"
                         .formatted(grade.task().asks(), grade.passed() ? "passed" : "not passed", grade.why()));
             }
         }
         notice("muster: %s differs from the evidence".formatted(context().shorten(result)));
         return DIFFERS;
+    }
+
+    private static List<Grade> withoutHints(List<Grade> grades) {
+        return grades.stream().map(Grade::withoutHint).toList();
     }
 
     private Path newest() throws IOException {

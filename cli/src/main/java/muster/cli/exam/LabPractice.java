@@ -67,6 +67,7 @@ public final class LabPractice implements PracticeCluster {
                                                                 "%s# %s".formatted(command.member(), command.text()))))
                                         .toList(),
                                 "muster practice --level %d --seed %d".formatted(level, seed)));
+        dialog.teach(observed.findings());
         return result.repaired() == null ? 1 : 0;
     }
 

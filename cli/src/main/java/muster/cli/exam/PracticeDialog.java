@@ -8,8 +8,11 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.cli.context.CliContext;
 import muster.cli.context.TerminalPrompt;
+import muster.cli.screen.PracticeScreen;
 import muster.engine.command.ForeignText;
+import muster.engine.report.Findings;
 import muster.study.exam.Incident;
+import muster.study.exam.IncidentLesson;
 import muster.study.exam.PracticeResult;
 import muster.study.site.PracticeCluster;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +144,16 @@ final class PracticeDialog {
 
     private Duration now() {
         return Duration.between(start, Instant.now());
+    }
+
+    /** Prints what the incident teaches, and where its runbook is. */
+    void teach(Findings findings) {
+        IncidentLesson lesson = IncidentLesson.of(incident, findings);
+        String page = context.shorten(context.home().resolve("runbooks").resolve(lesson.drill() + ".md"));
+        context.terminal()
+                .out()
+                .print(new PracticeScreen(context.terminal().outStyle())
+                        .lesson(lesson, page, findings.facts().site()));
     }
 
     /** Returns the result so far. */

@@ -119,6 +119,7 @@ public final class SitePractice {
                         "%s# %s".formatted(command.member(), command.text()))));
         Terminal terminal = context.terminal();
         terminal.out().print(new PracticeScreen(terminal.outStyle()).debriefing(result, others, again));
+        dialog.teach(run.findings());
     }
 
     /**

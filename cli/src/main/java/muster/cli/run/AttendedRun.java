@@ -39,6 +39,9 @@ public final class AttendedRun {
     /** What happens during the observation. The observation ends when this returns, or with its drill. */
     public interface Activity {
         void attend(Instant start, LiveLine line) throws InterruptedException;
+
+        /** Receives the run before {@link #attend} is called. */
+        default void follow(LiveRun run) {}
     }
 
     /**
@@ -110,14 +113,18 @@ public final class AttendedRun {
     private Result run(
             OpenCluster cluster, List<Site> sites, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
             throws InterruptedException {
-        try {
+        try (LiveLine line = context.liveLine()) {
             Instant asked = Instant.now();
-            RunFolder folder = observe(cluster, drill, activity, subscriber);
+            AttendedProgress progress = new AttendedProgress(context, line, sites);
+            activity.follow(progress);
+            RunFolder folder =
+                    observe(cluster, drill, subscriber, progress, runner -> attend(runner, activity, line, progress));
             ServerLogs.collect(sites, asked, folder.serverLogs());
             RuntimeException error = failure.get();
             if (error != null) {
                 throw error;
             }
+            progress.evaluating();
             Evidence evidence = folder.evidence();
             Report report = RunFiles.report(context, folder, evidence);
             RunFiles.write(report, folder);
@@ -127,28 +134,34 @@ public final class AttendedRun {
         }
     }
 
-    private RunFolder observe(OpenCluster cluster, Drill drill, Activity activity, Consumer<JournalEntry> subscriber)
+    private RunFolder observe(
+            OpenCluster cluster,
+            Drill drill,
+            Consumer<JournalEntry> subscriber,
+            AttendedProgress progress,
+            Consumer<Runner> attendant)
             throws InterruptedException {
         Plan plan = new Planner(cluster.site())
                 .plan(
                         drill,
                         StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE));
-        try (LiveLine line = context.liveLine()) {
-            Runner runner =
-                    new Runner(cluster.runContext(), context.state(), List.of(subscriber, this::noticeBegin), _ -> {});
-            Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attend(runner, activity, line));
-            try (var _ = DrillSignals.finishing(runner)) {
-                return runner.run(new RunRequest(
-                        drill,
-                        "# " + drill.title() + "\n",
-                        plan,
-                        context.command(),
-                        context.version(),
-                        unannounced,
-                        faults));
-            } finally {
-                person.interrupt();
-            }
+        Runner runner = new Runner(
+                cluster.runContext(),
+                context.state(),
+                List.of(subscriber, progress, this::noticeBegin),
+                progress::follow);
+        Thread person = Thread.ofPlatform().daemon().name("attendant").start(() -> attendant.accept(runner));
+        try (var _ = DrillSignals.finishing(runner)) {
+            return runner.run(new RunRequest(
+                    drill,
+                    "# " + drill.title() + "\n",
+                    plan,
+                    context.command(),
+                    context.version(),
+                    unannounced,
+                    faults));
+        } finally {
+            person.interrupt();
         }
     }
 
@@ -159,7 +172,7 @@ public final class AttendedRun {
         }
     }
 
-    private void attend(Runner runner, Activity activity, LiveLine line) {
+    private void attend(Runner runner, Activity activity, LiveLine line, AttendedProgress progress) {
         try {
             begun.await();
             start = Instant.now();
@@ -171,5 +184,6 @@ public final class AttendedRun {
             failure.set(e);
         }
         runner.finish();
+        progress.finished();
     }
 }

@@ -112,20 +112,50 @@ public final class ExamScreen {
         return screen.append('\n').toString();
     }
 
-    /** Returns the result. */
-    public String result(ExamRecord exam) {
+    /** Returns the result, with the lines of its role chart. */
+    public String result(ExamRecord exam, List<String> roles) {
         Duration taken = Objects.requireNonNullElse(exam.taken(), Duration.ZERO);
         StringBuilder screen = new StringBuilder("\n")
                 .append(style.strong("Exam: %d of %d tasks passed in %s"
                         .formatted(exam.passed(), exam.marks().size(), ExamView.clock(taken))))
                 .append("\n\n");
-        for (Grade grade : exam.marks()) {
-            screen.append(grade.passed() ? style.good("  ✓ ") : style.bad("  ✗ "))
-                    .append(grade.task().asks())
-                    .append('\n')
-                    .append(Paragraph.labelled("", COLUMN, grade.why()))
-                    .append('\n');
-        }
+        exam.marks()
+                .forEach(grade ->
+                        screen.append(grade(grade, grade.task().asks())).append('\n'));
+        screen.append('\n');
+        roles.forEach(line -> screen.append("  ").append(Paragraph.line(line)).append('\n'));
         return screen.toString();
+    }
+
+    /** Returns the grades during the exam, without a final line break. */
+    public String soFar(List<Grade> grades) {
+        return grades.stream()
+                .map(grade -> grade(
+                        grade,
+                        "%d. %s".formatted(grade.task().number(), grade.task().asks())))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Announces that a task is met, or no longer met, without a final line break. */
+    public String change(Grade grade) {
+        return grade(
+                grade.withoutHint(),
+                "Task %d is %smet: %s"
+                        .formatted(
+                                grade.task().number(),
+                                grade.passed() ? "" : "no longer ",
+                                grade.task().asks()));
+    }
+
+    /** Returns a remark during the exam, without a final line break. */
+    public String note(String text) {
+        return Paragraph.labelled("  !", 4, text);
+    }
+
+    private String grade(Grade grade, String heading) {
+        String text = (grade.passed() ? style.good("  ✓ ") : style.bad("  ✗ ")) + heading + "\n"
+                + Paragraph.labelled("", COLUMN, grade.why());
+        String hint = grade.hint();
+        return hint == null ? text : text + "\n" + Paragraph.labelled("      hint", 2 * COLUMN, hint);
     }
 }

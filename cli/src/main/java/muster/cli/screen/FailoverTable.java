@@ -38,8 +38,10 @@ final class FailoverTable {
                     .flatMap(time -> time.map(Figure::reason).stream())
                     .findFirst());
         }
-        String note = "Each row is one failover, timed from the promotion to the first write. 0 missing in one failover is no guarantee."
-                + doubt.map(" Times that are left out are undecided: %s."::formatted).orElse("");
+        String note =
+                "Each row is one failover, timed from the promotion to the first write. 0 missing in one failover is no guarantee."
+                        + doubt.map(" Times that are left out are undecided: %s."::formatted)
+                                .orElse("");
         return "%s%n%s%n%n".formatted(String.join("\n", table.lines()), Paragraph.labelled("", 2, note));
     }
 

@@ -8,6 +8,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 import muster.sites.registry.SiteEntry;
 import muster.study.exam.ExamView;
+import muster.study.exam.IncidentLesson;
 import muster.study.exam.PracticeResult;
 import muster.study.exam.PracticeResult.DebriefLine;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,21 @@ public final class PracticeScreen {
                                 result.hints(),
                                 Paragraph.line(again)))
                 .toString();
+    }
+
+    /**
+     * Returns what the incident teaches, and where its runbook is.
+     *
+     * @param page the path of the runbook page that comes with Muster
+     * @param site the site of the practice
+     */
+    public String lesson(IncidentLesson lesson, String page, String site) {
+        return "%n%s%n  runbook  %s%n           %s%n"
+                .formatted(
+                        Paragraph.labelled("  lesson", COLUMN + 1, lesson.text()),
+                        Paragraph.line(page),
+                        Paragraph.line(Suggestion.of("muster runbook %s --site %s", lesson.drill(), site)
+                                .text()));
     }
 
     private static String since(PracticeResult result, @Nullable Duration at) {

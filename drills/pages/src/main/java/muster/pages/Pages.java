@@ -9,6 +9,7 @@ import muster.engine.history.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Report;
 import muster.pages.markup.PageFile;
+import muster.pages.picture.Picture;
 import muster.pages.view.Attachments;
 import muster.pages.view.ReportView;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ public final class Pages {
                 PageFile.put(folder.junit(), JunitFile.of(report)),
                 PageFile.put(folder.runbook(), RunbookPage.of(report)),
                 PageFile.put(folder.decision(), DecisionRecord.of(report)));
+    }
+
+    /** Returns the picture of a whole run as HTML, for a page with the report's style sheet. */
+    public static String picture(Report report) {
+        return WebPage.drawn("run", Picture.ofRun(report));
     }
 
     private static Attachments attachments(RunFolder folder) throws IOException {

@@ -55,7 +55,7 @@ final class WebPage {
         };
     }
 
-    private static String drawn(String id, Picture picture) {
+    static String drawn(String id, Picture picture) {
         return SCREENS.stream()
                 .map(screen -> figure(screen, picture.draw(screen.width(), id + "-" + screen.css())))
                 .collect(Collectors.joining());

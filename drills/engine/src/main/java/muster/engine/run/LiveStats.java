@@ -26,6 +26,7 @@ public final class LiveStats {
     private final AtomicLong readsAcknowledged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final List<Consumer<Operation>> listeners = new CopyOnWriteArrayList<>();
+    private volatile Map<String, LiveStats> secondary = Map.of();
     private volatile long lastWriteNanos = Long.MIN_VALUE;
 
     LiveStats(List<Member> members, RunClock clock) {
@@ -39,6 +40,15 @@ public final class LiveStats {
                 .map(member -> latest.get(member.name()))
                 .filter(java.util.Objects::nonNull)
                 .toList());
+    }
+
+    /** Returns the state of each secondary store, by its name. */
+    public Map<String, LiveStats> secondary() {
+        return secondary;
+    }
+
+    void addSecondary(Map<String, LiveStats> stores) {
+        secondary = Map.copyOf(stores);
     }
 
     /** Returns the latest status of one member; null if there is none yet. */

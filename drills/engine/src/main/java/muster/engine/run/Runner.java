@@ -267,8 +267,8 @@ public final class Runner {
                             new MetricScraper(store, site.members(), recording.metrics(), recording.clock())) {
                 CostMeter cost = CostMeter.start(recording.clock());
                 load.start();
-                secondaries.start(
-                        new ClusterStatePoller(context.stateSource(), recording.journal(), recording.clock()));
+                liveStats.addSecondary(secondaries.start(
+                        new ClusterStatePoller(context.stateSource(), recording.journal(), recording.clock())));
                 started.accept(liveStats);
                 InjectionContext injectionContext = new InjectionContext(
                         recording.run(),

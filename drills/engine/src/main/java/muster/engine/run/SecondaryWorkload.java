@@ -3,6 +3,7 @@ package muster.engine.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Store;
@@ -83,13 +84,15 @@ final class SecondaryWorkload implements AutoCloseable {
                 store().name(), version, secondary.members(), secondary.timers(), store().instrument()));
     }
 
-    void start() {
+    /** Starts the load and the polling, and returns the name of the store with its state. */
+    Map.Entry<String, LiveStats> start() {
         LiveStats liveStats = new LiveStats(secondary.members(), clock);
         Workload workload = new Workload(secondary.members().size(), RATE, KEYS, 0, 0, DEADLINE);
         LoadGenerator begun = new LoadGenerator(workload, store(), run, secondary.members(), history, clock, liveStats);
         load = begun;
         poller = new StatusPoller(store(), secondary.members(), views, clock, liveStats, PERIOD);
         begun.start();
+        return Map.entry(store().name(), liveStats);
     }
 
     /** True if its clients are warmed up. */

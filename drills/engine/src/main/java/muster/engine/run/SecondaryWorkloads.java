@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Observes all secondary stores of one run, and the state of the cluster's nodes and workloads. */
@@ -23,13 +25,16 @@ final class SecondaryWorkloads implements AutoCloseable {
         }
     }
 
-    /** Starts the loads and the polling of the cluster's state. */
-    void start(ClusterStatePoller around) {
-        all.forEach(SecondaryWorkload::start);
+    /** Starts the loads and the polling of the cluster's state. Returns the state of each store, by its name. */
+    Map<String, LiveStats> start(ClusterStatePoller around) {
+        Map<String, LiveStats> started = all.stream()
+                .map(SecondaryWorkload::start)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         if (!all.isEmpty()) {
             around.start();
             statePoller.set(around);
         }
+        return started;
     }
 
     /** True if all clients are warmed up. */

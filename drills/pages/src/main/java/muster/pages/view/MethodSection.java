@@ -51,7 +51,9 @@ final class MethodSection {
 
     private List<PageBlock> advice() {
         // The lab's commands name its servers, for which a shared page has pseudonyms.
-        SiteKind kind = attachments.shared() ? SiteKind.defaultFor(report.drill()) : SiteKind.ofRun(report.drill(), report.findings());
+        SiteKind kind = attachments.shared()
+                ? SiteKind.defaultFor(report.drill())
+                : SiteKind.ofRun(report.drill(), report.findings());
         RunbookGuide guide = new RunbookGuide(report.drill(), kind, RunbookRecording.NONE);
         return Stream.of(
                         new Fact("Decide", guide.decide()),

@@ -7,7 +7,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import muster.engine.history.TypedCommand;
+import muster.engine.report.Report;
+import muster.pages.Pages;
 import muster.pages.view.Column;
 import muster.pages.view.Fact;
 import muster.pages.view.PageTable;
@@ -19,11 +22,24 @@ import muster.pages.view.PageTable;
  * @param facts when the exam took place and how long it took
  * @param tasks the grades
  * @param commands what the candidate typed; a list without elements or with one table
+ * @param hints how to meet each task that was not passed
+ * @param next the command to go on with
+ * @param roles the lines of the role chart
+ * @param picture the run as a picture, in HTML
  * @param run the name of the run with the evidence
  * @param report the path of that run's report, relative to the page
  */
 public record ExamView(
-        String headline, List<Fact> facts, PageTable tasks, List<PageTable> commands, String run, String report) {
+        String headline,
+        List<Fact> facts,
+        PageTable tasks,
+        List<PageTable> commands,
+        List<Fact> hints,
+        String next,
+        List<String> roles,
+        String picture,
+        String run,
+        String report) {
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -32,8 +48,9 @@ public record ExamView(
      * Creates the contents from a result.
      *
      * @param exam a result with at least one grade
+     * @param report the report of its run
      */
-    public static ExamView of(ExamRecord exam) {
+    public static ExamView of(ExamRecord exam, Report report) {
         Duration taken = Objects.requireNonNullElse(exam.taken(), Duration.ZERO);
         String run = exam.marks().getFirst().run();
 
@@ -44,8 +61,20 @@ public record ExamView(
                 commands(
                         Objects.requireNonNullElse(exam.commands(), List.of()),
                         exam.ended().minus(taken)),
+                exam.marks().stream()
+                        .flatMap(grade -> Stream.ofNullable(grade.hint())
+                                .map(hint -> new Fact(grade.task().asks(), hint)))
+                        .toList(),
+                next(exam),
+                RoleChart.of(report),
+                Pages.picture(report),
                 run,
                 "../runs/%s/report.html".formatted(run));
+    }
+
+    /** Returns the command to go on with: the next part of the exit test, or the reference solution. */
+    public static String next(ExamRecord exam) {
+        return exam.exit() == 0 ? "muster exam articulate" : "muster exam --unattended";
     }
 
     /** Formats a duration as minutes and seconds: {@code 7:05}. */

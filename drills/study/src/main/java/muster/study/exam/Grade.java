@@ -1,5 +1,7 @@
 package muster.study.exam;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The result of one task.
  *
@@ -7,5 +9,22 @@ package muster.study.exam;
  * @param passed true if the evidence shows that the task was done
  * @param why what the evidence shows, in one sentence
  * @param run the name of the run with the evidence
+ * @param hint how to meet the task; null if it is passed, and in results of earlier versions
  */
-public record Grade(ExamTask task, boolean passed, String why, String run) {}
+public record Grade(
+        ExamTask task,
+        boolean passed,
+        String why,
+        String run,
+        @Nullable String hint) {
+
+    /** Creates a grade without a hint. */
+    public Grade(ExamTask task, boolean passed, String why, String run) {
+        this(task, passed, why, run, null);
+    }
+
+    /** Returns only what the evidence decides. */
+    public Grade withoutHint() {
+        return new Grade(task, passed, why, run);
+    }
+}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.history.Evidence;
 import muster.engine.history.ServerLog;
+import muster.pages.runbook.SiteKind;
 
 /** Grades an exam from the evidence of its run. A pure function: the same evidence always yields the same grades. */
 public final class Grader {
@@ -19,6 +20,15 @@ public final class Grader {
      * @throws IllegalArgumentException if the run did not observe etcd
      */
     public static List<Grade> grade(Evidence evidence, List<ServerLog> logs) {
+        return grade(evidence, logs, true);
+    }
+
+    /** Like {@link #grade}, for an exam that goes on. The recovery counts once all servers are back, because no write is read back yet. */
+    public static List<Grade> gradeSoFar(Evidence evidence, List<ServerLog> logs) {
+        return grade(evidence, logs, false);
+    }
+
+    private static List<Grade> grade(Evidence evidence, List<ServerLog> logs, boolean ended) {
         Evidence etcd = evidence.secondary().stream()
                 .filter(secondary -> secondary.facts().store().equals("etcd"))
                 .findFirst()
@@ -32,13 +42,16 @@ public final class Grader {
                         case KILL_MEMBER -> members.kill();
                         case OBSERVE_QUORUM -> members.quorum();
                         case SPLIT_BRAIN -> servers.split();
-                        case RECOVER -> servers.recovery(etcd);
+                        case RECOVER -> ended ? servers.recovery(etcd) : servers.recoverySoFar(etcd);
                     };
                     return new Grade(
                             task,
                             finding.passed(),
                             finding.why(),
-                            evidence.facts().run());
+                            evidence.facts().run(),
+                            finding.passed()
+                                    ? null
+                                    : task.hint(evidence.facts().site().equals(SiteKind.lab.name())));
                 })
                 .toList();
     }

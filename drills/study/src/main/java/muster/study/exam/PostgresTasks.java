@@ -52,11 +52,21 @@ record PostgresTasks(Evidence evidence) {
         return new TaskFinding(first > 0 && second > 0, text);
     }
 
+    TaskFinding recoverySoFar(Evidence etcd) {
+        if (!split().passed()) {
+            return TaskFinding.failed("There was no split brain to recover from.");
+        }
+        return missing(etcd)
+                .map(what -> TaskFinding.failed("A moment ago " + what))
+                .orElseGet(() -> TaskFinding.passed(
+                        "All servers are back. Whether a write is lost is checked after the hand-in."));
+    }
+
     TaskFinding recovery(Evidence etcd) {
         if (!split().passed()) {
             return TaskFinding.failed("There was no split brain to recover from.");
         }
-        Optional<String> missing = missing(evidence, "PostgreSQL").or(() -> missing(etcd, "etcd"));
+        Optional<String> missing = missing(etcd).map("At the end %s"::formatted);
         if (missing.isPresent()) {
             return new TaskFinding(false, missing.get());
         }
@@ -85,6 +95,10 @@ record PostgresTasks(Evidence evidence) {
                                         lost == 1 ? "is" : "are"));
     }
 
+    private Optional<String> missing(Evidence etcd) {
+        return missing(evidence, "PostgreSQL").or(() -> missing(etcd, "etcd"));
+    }
+
     /** Returns what a cluster lacks at the end; empty if every member follows one leader. */
     private static Optional<String> missing(Evidence evidence, String store) {
         LeadershipView view = LastStatus.atEnd(evidence);
@@ -93,12 +107,11 @@ record PostgresTasks(Evidence evidence) {
             case LeadershipView.AgreedLeader agreed ->
                 agreed.supporters() == members
                         ? Optional.empty()
-                        : Optional.of("At the end only %d of %d servers of %s followed %s."
+                        : Optional.of("only %d of %d servers of %s followed %s."
                                 .formatted(agreed.supporters(), members, store, agreed.leader()));
             case LeadershipView.ConflictingLeaders _ ->
-                Optional.of("At the end %s still had more than one leader.".formatted(store));
-            case LeadershipView.NoLeader none ->
-                Optional.of("At the end %s had no leader: %s.".formatted(store, none.why()));
+                Optional.of("%s still had more than one leader.".formatted(store));
+            case LeadershipView.NoLeader none -> Optional.of("%s had no leader: %s.".formatted(store, none.why()));
         };
     }
 

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import muster.engine.history.TypedCommand;
 import muster.engine.json.Json;
+import muster.engine.report.SampleEvidence;
 import muster.pages.Dom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,21 +29,22 @@ class ExamPagesTest {
                 1,
                 List.of(
                         new Grade(ExamTask.KILL_MEMBER, true, "m1 <ended>.", "exam/1"),
-                        new Grade(ExamTask.RECOVER, false, "2 writes are nowhere.", "exam/1")),
+                        new Grade(ExamTask.RECOVER, false, "2 writes are nowhere.", "exam/1", "Keep a copy.")),
                 Duration.ofMinutes(10),
                 List.of(new TypedCommand(ENDED.minusSeconds(65), "m1", "kill -9 97 | tee *x*")));
     }
 
     @Test
     void pages_showGradesAndCommands() throws IOException {
-        Path page = ExamPages.write(exam(), state.resolve("exams"));
+        Path page = ExamPages.write(exam(), SampleEvidence.report(), state.resolve("exams"));
 
         String web = Files.readString(page);
         assertThat(Dom.parse(web).getDocumentElement().getTextContent())
                 .contains("1 of 2 tasks passed", "10:00", "m1 <ended>.", "2 writes are nowhere.", "8:55")
-                .contains("kill -9 97 | tee *x*");
+                .contains("kill -9 97 | tee *x*", "Keep a copy.", "muster exam --unattended", "leader, term");
         assertThat(Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.md")))
-                .contains("# Exam: 1 of 2 tasks passed", "](../runs/exam/1/report.html)", "8:55");
+                .contains("# Exam: 1 of 2 tasks passed", "](../runs/exam/1/report.html)", "8:55", "Keep a copy.")
+                .containsPattern("\n    m[123]  L+-+\\??f+\n");
         assertThat(Json.read(ExamRecord.class, Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.json"))))
                 .isEqualTo(exam());
     }
@@ -51,6 +53,7 @@ class ExamPagesTest {
     void examWithoutGrades_hasNoPage() throws IOException {
         ExamRecord interrupted = new ExamRecord(ExamRecord.SCHEMA, ENDED, 143, List.of(), null, null);
 
-        assertThat(ExamPages.write(interrupted, state.resolve("exams"))).hasFileName("2026-12-20T12-00-00Z.json");
+        assertThat(ExamPages.write(interrupted, SampleEvidence.report(), state.resolve("exams")))
+                .hasFileName("2026-12-20T12-00-00Z.json");
     }
 }

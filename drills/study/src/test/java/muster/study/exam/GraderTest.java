@@ -44,6 +44,23 @@ class GraderTest {
         assertThat(grades.getFirst().passed()).as(grades.getFirst().why()).isTrue();
     }
 
+    @Test
+    void duringTheExam_recoveryIsMetOnceAllServersAreBack() {
+        Grade split = bothWrite(Solution.killed())
+                .server("m1", "m1", 1, 40_000, END)
+                .grades(Grader::gradeSoFar)
+                .getLast();
+        Grade back = bothWrite(Solution.killed())
+                .rejoined()
+                .grades(Grader::gradeSoFar)
+                .getLast();
+
+        assertThat(split.passed()).isFalse();
+        assertThat(split.why()).contains("more than one leader").doesNotContain("At the end");
+        assertThat(back.passed()).isTrue();
+        assertThat(back.why()).contains("checked after the hand-in");
+    }
+
     static Stream<Arguments> wrongSolutions() {
         return Stream.of(
                 Arguments.of(
@@ -137,5 +154,6 @@ class GraderTest {
 
         assertThat(grade.passed()).as(what).isFalse();
         assertThat(grade.why()).contains(why);
+        assertThat(grade.hint()).isNotBlank();
     }
 }

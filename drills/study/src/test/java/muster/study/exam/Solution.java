@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
@@ -117,6 +118,10 @@ final class Solution {
     }
 
     List<Grade> grades() {
+        return grades(Grader::grade);
+    }
+
+    List<Grade> grades(BiFunction<Evidence, List<ServerLog>, List<Grade>> grader) {
         Event ended = new Event.StepEnded("1", "handed in");
         etcd.event(END, ended);
         long[] all = LongStream.range(0, etcd.build().ops().size()).toArray();
@@ -130,7 +135,7 @@ final class Solution {
                 logs.add(new ServerLog(member, new Interval(0, 0), List.of(), null));
             }
         }
-        return Grader.grade(
+        return grader.apply(
                 new Evidence(
                         servers.facts(),
                         servers.journal(),

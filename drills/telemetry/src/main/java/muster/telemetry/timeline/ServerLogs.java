@@ -48,19 +48,29 @@ public final class ServerLogs {
      * @throws InterruptedException if this thread is interrupted
      */
     public static void collect(List<Site> sites, Instant since, Path file) throws IOException, InterruptedException {
-        List<String> logs = new ArrayList<>();
+        List<ServerLog> logs = since(sites, since);
+        if (!logs.isEmpty()) {
+            Files.write(file, logs.stream().map(Json::write).toList());
+        }
+    }
+
+    /**
+     * Returns the log of each member that has one.
+     *
+     * @throws InterruptedException if this thread is interrupted
+     */
+    public static List<ServerLog> since(List<Site> sites, Instant since) throws InterruptedException {
+        List<ServerLog> logs = new ArrayList<>();
         for (Site site : sites) {
             for (Member member : site.members()) {
                 Optional<ShellCommand> log = site.serverLog(
                         member, Duration.between(since, Instant.now()).plus(MARGIN));
                 if (log.isPresent()) {
-                    logs.add(Json.write(read(site.shell(member.node()), log.get(), member.name(), since)));
+                    logs.add(read(site.shell(member.node()), log.get(), member.name(), since));
                 }
             }
         }
-        if (!logs.isEmpty()) {
-            Files.write(file, logs);
-        }
+        return logs;
     }
 
     /**
