@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import muster.cli.context.CliError;
+import muster.cli.flags.MeasureFlags;
 import muster.cli.flags.OutputFlags;
+import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.ReportFile;
+import muster.cli.run.RunSeries;
 import muster.cli.screen.ComparisonScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -18,12 +21,17 @@ import picocli.CommandLine.Parameters;
 /** {@code muster compare LEFT RIGHT}. */
 @Command(
         name = "compare",
-        description = "Compare how two stores behaved in the same drills. Read-only.",
+        description = "Compare how two stores behaved in the same drills.",
         footer = {
             "",
-            "Uses your own runs. Exit: 0 both measured, 2 a drill has no run yet.",
+            "Uses your own runs, and is read-only without --run and --repeat. From nothing,",
+            "--run takes about 8 minutes. The conclusion that you write at the marked place",
+            "in comparison.md stays when you run this again.",
             "",
-            "  muster compare postgres etcd",
+            "Exit: 0 all is measured, 2 a figure is missing or undecided.",
+            "",
+            "  muster compare postgres etcd --run",
+            "  muster compare postgres etcd --repeat 3",
             "  muster compare postgres etcd -o json"
         })
 public final class CompareCommand extends MusterCommand {
@@ -41,20 +49,42 @@ public final class CompareCommand extends MusterCommand {
     private StoreName right = StoreName.etcd;
 
     @Mixin
+    private MeasureFlags measure = new MeasureFlags();
+
+    @Mixin
+    private SteadinessFlags steadiness = new SteadinessFlags();
+
+    @Mixin
     private OutputFlags format = new OutputFlags();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         if (left == right) {
             throw UserException.usage(CliError.SAME_STORE_TWICE.with(), "muster compare postgres etcd");
         }
-        StoreComparison comparison = StoreComparison.of(left.name(), right.name(), ReportFile.all(state()));
+        int repeat = measure.runs(context().typed());
+        steadiness.validate(context());
+        if (repeat > 0) {
+            int exit = new RunSeries(context(), steadiness).run(compare().needed(repeat));
+            if (exit != Exit.OK) {
+                return exit;
+            }
+        }
+        StoreComparison comparison = compare();
         Path folder = state().comparisons().resolve("%s-%s".formatted(left.name(), right.name()));
         List<Path> pages = ComparisonPages.write(comparison, folder, state().runs());
         format.print(
                 terminal(),
                 comparison,
-                style -> new ComparisonScreen(style).show(comparison, context().shorten(pages.getLast())));
-        return comparison.missing().isEmpty() ? Exit.OK : Exit.UNDECIDED;
+                style -> new ComparisonScreen(style)
+                        .show(
+                                comparison,
+                                context().shorten(pages.getLast()),
+                                context().shorten(pages.get(1))));
+        return comparison.needed(Math.max(1, repeat)).isEmpty() ? Exit.OK : Exit.UNDECIDED;
+    }
+
+    private StoreComparison compare() {
+        return StoreComparison.of(left.name(), right.name(), ReportFile.all(state()));
     }
 }

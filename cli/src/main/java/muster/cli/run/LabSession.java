@@ -2,6 +2,7 @@ package muster.cli.run;
 
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
 import muster.engine.drill.Drill;
@@ -57,8 +58,17 @@ public final class LabSession {
      * @throws UserException if a lab is up that lacks one of the stores, or a drill has left faults open
      */
     public int withBothStores(SessionAction<Lab> action) throws InterruptedException {
+        return with(BOTH_STORES, action);
+    }
+
+    /**
+     * Runs the action on a lab with the stores of a specification. A new lab gets all of that specification.
+     *
+     * @throws UserException if a lab is up that lacks one of the stores, or a drill has left faults open
+     */
+    public int with(LabSpec spec, SessionAction<Lab> action) throws InterruptedException {
         Preflight.require(context.sites());
-        return use(enter(() -> BOTH_STORES, LabSite.STORES), action);
+        return use(enter(() -> spec, LabSite.STORES.stream().filter(spec::has).collect(Collectors.toSet())), action);
     }
 
     private Lab enter(Supplier<LabSpec> spec, Set<String> stores) throws InterruptedException {

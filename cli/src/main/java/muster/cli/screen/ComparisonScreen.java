@@ -1,14 +1,14 @@
 package muster.cli.screen;
 
-import java.util.List;
-import muster.pages.view.Column;
-import muster.pages.view.PageTable;
+import muster.engine.check.Quantities;
 import muster.pages.view.Row;
 import muster.study.comparison.ComparisonView;
 import muster.study.comparison.StoreComparison;
 
 /** Shows the comparison of two stores. */
 public final class ComparisonScreen {
+
+    private static final int COLUMN = 17;
 
     private final Style style;
 
@@ -22,37 +22,35 @@ public final class ComparisonScreen {
      *
      * @param comparison the comparison
      * @param page the path of the page with the details
+     * @param markdown the path of the page in which the reader writes a conclusion
      */
-    public String show(StoreComparison comparison, String page) {
+    public String show(StoreComparison comparison, String page, String markdown) {
         StringBuilder screen = new StringBuilder();
         for (StoreComparison.Answer answer : comparison.answers()) {
             screen.append(style.strong(answer.question())).append('\n');
-            Paragraph.wrap(answer.text(), Paragraph.COLUMNS)
-                    .forEach(line -> screen.append(line).append('\n'));
-            screen.append('\n');
+            for (String paragraph : answer.paragraphs()) {
+                screen.append(String.join("\n", Paragraph.wrap(paragraph, Paragraph.COLUMNS)))
+                        .append("\n\n");
+            }
         }
         screen.append(style.strong("Speed, and the time without an acknowledged write in each failure"))
                 .append('\n');
-        PageTable overview = ComparisonView.overview(comparison);
-        TextTable table = new TextTable(false, false)
-                .row(overview.columns().stream().skip(1).map(Column::title).toArray(String[]::new));
-        for (Row row : overview.rows()) {
-            table.row(row.cells().getFirst().text(), row.cells().getLast().text());
-        }
-        List<String> lines = table.lines();
-        screen.append("  ").append(lines.getFirst()).append('\n');
-        // Three columns do not fit into a terminal, so each failure has a line of its own.
-        for (int i = 1; i < lines.size(); i++) {
-            screen.append(
-                    "  %s\n  %s\n".formatted(overview.rows().get(i - 1).head().text(), lines.get(i)));
+        // Three columns do not fit into a terminal, so each store has a line of its own.
+        for (Row row : ComparisonView.overview(comparison).rows()) {
+            screen.append("  ").append(row.head().text()).append('\n');
+            row.cells()
+                    .forEach(cell -> screen.append(Paragraph.labelled("    " + cell.label(), COLUMN, cell.text()))
+                            .append('\n'));
         }
         screen.append('\n');
-        comparison
-                .missing()
-                .forEach(command -> screen.append("  not measured   ")
-                        .append(Paragraph.line(command))
-                        .append('\n'));
+        int missing = comparison.missing().size();
+        if (missing > 0) {
+            screen.append("  not measured   %s missing or undecided\n".formatted(Quantities.count(missing, "run")))
+                    .append("  next           muster compare %s %s --run\n"
+                            .formatted(comparison.left(), comparison.right()));
+        }
         screen.append("  page           ").append(Paragraph.line(page)).append('\n');
+        screen.append("  conclude in    ").append(Paragraph.line(markdown)).append('\n');
         return screen.toString();
     }
 }

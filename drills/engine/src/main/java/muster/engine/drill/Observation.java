@@ -43,6 +43,11 @@ public enum Observation {
         return Stream.of(values()).filter(each -> each.id.equals(drill)).findFirst();
     }
 
+    /** Returns the name that its runs have in place of a drill's. */
+    public String id() {
+        return id;
+    }
+
     /** Returns the command that makes such a run on a store. */
     public String command(String store) {
         return switch (this) {

@@ -232,8 +232,10 @@ public record Evidence(
         for (Event.PausesMeasured pauseMonitor : events(Event.PausesMeasured.class)) {
             boolean more = pauseMonitor.samples() > pauseMonitor.worst().size();
             for (Event.Pause stall : pauseMonitor.worst()) {
+                // The calls that were due during a long pause queue up behind it, so it also delays what follows.
+                long backlog = Math.max(STALL_MARGIN_NANOS, stall.nanos() / 2);
                 boolean there = atNanos >= stall.atNanos() - STALL_MARGIN_NANOS
-                        && atNanos <= stall.atNanos() + stall.nanos() + STALL_MARGIN_NANOS;
+                        && atNanos <= stall.atNanos() + stall.nanos() + backlog;
                 longest = there ? Math.max(longest, stall.nanos()) : longest;
             }
             if (more && !pauseMonitor.worst().isEmpty()) {

@@ -35,6 +35,18 @@ class StallsTest {
     }
 
     @Test
+    void timeInTheBacklogOfALongPause_hasLengthOfThatPause() {
+        Event.Pause frozen = new Event.Pause(5_000 * MILLI, 4_000 * MILLI);
+        Evidence evidence = EvidenceBuilder.members(3)
+                .event(20_000, new Event.PausesMeasured(1, 300_000, List.of(frozen)))
+                .ended(20_001)
+                .build();
+
+        assertThat(evidence.stallNanosAt(9_400 * MILLI)).isEqualTo(4_000 * MILLI);
+        assertThat(evidence.stallNanosAt(12_000 * MILLI)).isZero();
+    }
+
+    @Test
     void timeFarFromPauses_hasLengthOfShortestPause() {
         assertThat(STALLED.stallNanosAt(7_000 * MILLI)).isEqualTo(2 * MILLI);
     }

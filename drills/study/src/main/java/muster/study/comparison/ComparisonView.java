@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.history.Timers;
 import muster.engine.json.StoredNames;
+import muster.engine.report.Figure;
+import muster.pages.markup.Markdown;
 import muster.pages.markup.PageFile;
+import muster.pages.picture.OutagePicture;
 import muster.pages.view.Cell;
 import muster.pages.view.Column;
 import muster.pages.view.PageTable;
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param title the headline
  * @param answers the differences in words
+ * @param conclusion what the reader wrote, as HTML; empty if nothing
+ * @param picture the outages as SVG
  * @param overview one row for each failure
  * @param missing the commands that measure what is missing
  * @param rounds the comparison for each failure
@@ -25,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public record ComparisonView(
         String title,
         List<StoreComparison.Answer> answers,
+        String conclusion,
+        String picture,
         PageTable overview,
         List<String> missing,
         List<Round> rounds,
@@ -33,14 +40,17 @@ public record ComparisonView(
     private static final String NONE = "–";
 
     private static final List<String> READING = List.of(
-            "Each figure is the median over the runs that are named under its table, with the shortest and the longest in brackets.",
-            "A figure in the first table links to its newest run. Latency and throughput are those of that run alone.",
+            "Each figure is the median over the runs that are named under its table, with their range in brackets. Counts of writes are sums.",
+            "A time that a run left undecided is in no median. If no run decided it, the bound from the newest run stands with its reason.",
+            "A figure in the first table links to its newest run. The p99 is that of the newest run alone.",
             "For the throughput, each client sends its next insert when the last one is acknowledged: a transaction of two keys or rows. Muster shares the processors with the"
                     + " servers, so each store can do more. etcd waits for a majority; the lab's PostgreSQL does not wait for its standby.",
             "The time without an acknowledged write is what clients experienced, measured from outside on one clock.",
             "PostgreSQL promotes no standby by itself: the time until the promotion request depends on the operator, or on the tool that detects the failure. The drill waits instead; that time is not a property of the store.",
             "Two leaders at once are no loss by themselves: in Raft the old one can no longer commit. In PostgreSQL both accept writes.",
-            "Diverged writes were acknowledged by the server that lost a split brain, and existed only there.",
+            "Discarded writes were acknowledged by the server that lost a failover or a split brain, and existed only there. The run salvaged them to a file.",
+            "Some calls end without an answer, and their writes may have happened. With etcd, repeat them in a transaction that compares the revision. With PostgreSQL, give each row an id of the client's own and look for it before the second try.",
+            "A PostgreSQL standby may answer reads with older data, also a synchronous one unless synchronous_commit is remote_apply. So may an etcd member, if the client asks for serializable reads.",
             "Recovery is the moment at which the drill had reverted the failure. How long it kept the failure open does not count.",
             "In the lab, all servers share one machine: compare within this page, not with other pages.");
 
@@ -69,18 +79,50 @@ public record ComparisonView(
      *
      * @param comparison the comparison
      * @param runs the path from the page to the folder of all runs
+     * @param conclusion what the reader wrote, as Markdown
      */
-    public static ComparisonView of(StoreComparison comparison, String runs) {
+    public static ComparisonView of(StoreComparison comparison, String runs, String conclusion) {
         return new ComparisonView(
                 "%s and %s under the same failures"
                         .formatted(
                                 comparison.rounds().getFirst().left().name(),
                                 comparison.rounds().getFirst().right().name()),
                 comparison.answers(),
+                Markdown.prose(conclusion),
+                picture(comparison),
                 overview(comparison, runs),
                 comparison.missing(),
                 comparison.rounds().stream().map(round -> round(round, runs)).toList(),
-                READING);
+                Stream.concat(READING.stream(), caveats(comparison)).toList());
+    }
+
+    private static Stream<String> caveats(StoreComparison comparison) {
+        return comparison.healthy().stream()
+                .flatMap(state -> Stream.ofNullable(state.latency()))
+                .flatMap(latency -> Stream.ofNullable(latency.caveat()))
+                .distinct()
+                .map("The latencies are not those of real servers: %s."::formatted);
+    }
+
+    private static String picture(StoreComparison comparison) {
+        return new OutagePicture(
+                        "The write outage of both stores in each failure, on one time axis",
+                        comparison.rounds().stream()
+                                .map(round -> new OutagePicture.Group(
+                                        round.scenario().title(), List.of(bar(round.left()), bar(round.right()))))
+                                .toList())
+                .draw();
+    }
+
+    private static OutagePicture.Bar bar(ScenarioCost side) {
+        Figure total = side.times().total();
+        long waited = total == null
+                ? 0
+                : side.times()
+                        .afterWait()
+                        .map(own -> Math.max(0, total.value().orElse(total.least()) - own.least()))
+                        .orElse(0L);
+        return new OutagePicture.Bar(side.name(), total, waited, side.outage() + losses(side));
     }
 
     /**
@@ -115,8 +157,7 @@ public record ComparisonView(
         if (latency == null) {
             return notMeasured(state.name());
         }
-        String text = "median %s, p99 %s"
-                .formatted(Quantities.length(latency.medianNanos()), Quantities.length(latency.p99Nanos()));
+        String text = "median %s, p99 %s".formatted(latency.median().text(), Quantities.length(latency.p99Nanos()));
         return new Cell(state.name(), text, "", "", report(runs, latency.run()));
     }
 
@@ -125,7 +166,7 @@ public record ComparisonView(
         if (rate == null) {
             return notMeasured(state.name());
         }
-        String text = "at least %s writes/s".formatted(Quantities.grouped(rate.perSecond()));
+        String text = "at least %s writes/s%s".formatted(rate.median().bounds(), range(rate.median()));
         return new Cell(state.name(), text, "", "", report(runs, rate.run()));
     }
 
@@ -149,13 +190,27 @@ public record ComparisonView(
     }
 
     private static String cost(ScenarioCost side) {
-        String gap = side.outage();
-        if (side.lost() > 0) {
-            return "%s, %s lost".formatted(gap, Quantities.grouped(side.lost()));
+        return side.times().describe(figure -> figure.decided() && figure.count() == 1 ? figure.brief() : figure.text())
+                + (side.missing() == 0 ? ", none lost" : losses(side));
+    }
+
+    private static String losses(ScenarioCost side) {
+        return (side.lost() == 0 ? "" : ", %s lost".formatted(Quantities.grouped(side.lost())))
+                + (side.diverged() == 0 ? "" : ", %s discarded".formatted(Quantities.grouped(side.diverged())));
+    }
+
+    /** Describes what the figures of a store leave out. */
+    private static Stream<String> leftOut(ScenarioCost side) {
+        List<String> lines = new ArrayList<>();
+        if (side.left() > 0) {
+            lines.add("%s of %s left out: of another site, version or timers than the newest one, or incomplete."
+                    .formatted(Quantities.count(side.left(), "run"), side.drill()));
         }
-        return side.diverged() > 0
-                ? "%s, %s diverged".formatted(gap, Quantities.grouped(side.diverged()))
-                : gap + ", none lost";
+        if (side.undecided() > 0 && side.decided() > 0) {
+            lines.add("The write outage of %s is undecided in %s, which its median leaves out."
+                    .formatted(side.name(), Quantities.count(side.undecided(), "run")));
+        }
+        return lines.stream();
     }
 
     private static Round round(StoreComparison.Round round, String runs) {
@@ -164,9 +219,7 @@ public record ComparisonView(
                 .map(run -> new Run(run, report(runs, run)))
                 .toList();
         List<String> left = Stream.of(round.left(), round.right())
-                .filter(side -> side.left() > 0)
-                .map(side -> "%s of %s left out: of other versions or timers than the newest one, or incomplete."
-                        .formatted(Quantities.count(side.left(), "run"), side.drill()))
+                .flatMap(ComparisonView::leftOut)
                 .toList();
         return new Round(
                 StoredNames.kebab(round.scenario().name()),
@@ -187,9 +240,18 @@ public record ComparisonView(
                 String.valueOf(left.runs().size()),
                 String.valueOf(right.runs().size())));
         rows.add(row("timers", timers(left), timers(right)));
-        rows.add(row("write outage", outage(left), outage(right)));
-        rows.add(row("promotion to first write", spread(left.afterOrder()), spread(right.afterOrder())));
-        rows.add(row("recovery to redundancy", spread(left.redundancy()), spread(right.redundancy())));
+        rows.add(row(
+                "write outage",
+                left.times().describe(ComparisonView::spread),
+                right.times().describe(ComparisonView::spread)));
+        rows.add(row(
+                "promotion to first write",
+                spread(left.times().afterPromotion()),
+                spread(right.times().afterPromotion())));
+        rows.add(row(
+                "recovery to redundancy",
+                spread(left.times().redundancy()),
+                spread(right.times().redundancy())));
         rows.add(row("two leaders at once", twoLeaders(left), twoLeaders(right)));
         rows.add(row("acknowledged, lost", share(left, left.lost()), share(right, right.lost())));
         rows.add(row("only on the losing side", share(left, left.diverged()), share(right, right.diverged())));
@@ -198,17 +260,12 @@ public record ComparisonView(
         return table.build();
     }
 
-    private static String outage(ScenarioCost side) {
-        return side.outageAfterWait().orElse(spread(side.gap()));
-    }
-
     /** Has no duration, because two primaries stay for as long as the drill waits. */
     private static String twoLeaders(ScenarioCost side) {
-        DurationSpread overlap = side.twoLeaders();
-        if (overlap == null) {
+        if (!side.measured()) {
             return NONE;
         }
-        return overlap.mostNanos() > 0 ? "yes" : "no";
+        return side.hadTwoLeaders() ? "yes" : "not seen";
     }
 
     private static String timers(ScenarioCost side) {
@@ -224,8 +281,15 @@ public record ComparisonView(
         return cells;
     }
 
-    private static String spread(@Nullable DurationSpread spread) {
-        return spread == null ? NONE : spread.describe();
+    private static String spread(@Nullable Figure figure) {
+        if (figure == null) {
+            return NONE;
+        }
+        return figure.decided() ? figure.text() : figure.brief();
+    }
+
+    private static String range(Figure figure) {
+        return figure.text().substring(figure.bounds().length());
     }
 
     private static String share(ScenarioCost side, long writes) {

@@ -1,16 +1,19 @@
 package muster.study.comparison;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.drill.Observation;
 import muster.engine.history.Terminology;
+import muster.engine.report.Figure;
+import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.MeasuredThroughput;
+import muster.engine.report.RunFigures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latency and the throughput of one store without a failure, each from the newest complete run that measured it.
+ * The latency and the throughput of one store without a failure, over the complete runs under the conditions of the newest one.
  *
  * @param store {@code etcd} or {@code postgres}
  * @param name the store's display name
@@ -23,11 +26,35 @@ public record HealthyState(
         @Nullable Latency latency,
         @Nullable WriteRate throughput) {
 
-    /** The latency of a write under a light load with a fixed rate, and the name of its run. */
-    public record Latency(String run, long medianNanos, long p99Nanos) {}
+    /** On a calm machine, 99% of the delays of Muster's own threads are far shorter. */
+    private static final long BUSY_STALL_NANOS = 10_000_000;
 
-    /** The acknowledged writes per second of clients in a closed loop, and the name of their run. */
-    public record WriteRate(String run, int clients, long perSecond) {}
+    /**
+     * The latency of a write under a light load with a fixed rate.
+     *
+     * @param run the newest run
+     * @param medianNanos the median in that run
+     * @param p99Nanos the 99th percentile in that run
+     * @param median the median over all runs
+     * @param caveat why it is not the latency of real servers; null if nothing is known
+     * @param busy true if the machine of that run was so busy that it delayed Muster itself
+     */
+    public record Latency(
+            String run,
+            long medianNanos,
+            long p99Nanos,
+            Figure median,
+            @Nullable String caveat, boolean busy) {}
+
+    /**
+     * The acknowledged writes per second of clients in a closed loop.
+     *
+     * @param run the newest run
+     * @param clients the number of clients
+     * @param perSecond the rate in that run
+     * @param median the median over all runs
+     */
+    public record WriteRate(String run, int clients, long perSecond, Figure median) {}
 
     /** @param runs all runs, newest first */
     static HealthyState of(String store, List<JudgedRun> runs) {
@@ -35,36 +62,53 @@ public record HealthyState(
                 .filter(run -> run.findings().facts().store().equals(store))
                 .filter(run -> run.findings().exit() == 0 && run.findings().fault() == null)
                 .toList();
-        return new HealthyState(
-                store,
-                Terminology.product(store),
-                healthy.stream().flatMap(HealthyState::latencyOf).findFirst().orElse(null),
-                healthy.stream().flatMap(HealthyState::throughputOf).findFirst().orElse(null));
+        return new HealthyState(store, Terminology.product(store), latency(healthy), throughput(healthy));
     }
 
-    /** Returns the commands that measure what is missing. */
-    List<String> missing() {
-        List<String> commands = new ArrayList<>();
-        if (latency == null) {
-            commands.add(Observation.OBSERVE.command(store));
-        }
-        if (throughput == null) {
-            commands.add(Observation.THROUGHPUT.command(store));
-        }
-        return commands;
+    private static @Nullable Latency latency(List<JudgedRun> healthy) {
+        List<JudgedRun> runs = ScenarioCost.comparable(healthy.stream()
+                .filter(run ->
+                        Observation.named(run.findings().facts().drill()).equals(Optional.of(Observation.OBSERVE))
+                                && writes(run).isPresent())
+                .toList());
+        return Figure.median(runs.stream()
+                        .flatMap(run -> new RunFigures(run.findings()).writeLatency().stream())
+                        .toList())
+                .map(median -> {
+                    JudgedRun newest = runs.getFirst();
+                    Findings.Traffic writes = writes(newest).orElseThrow();
+                    return new Latency(
+                            newest.run(),
+                            writes.medianNanos(),
+                            writes.p99Nanos(),
+                            median,
+                            newest.findings().facts().latencyCaveat(),
+ newest.findings().instrument().p99StallNanos() > BUSY_STALL_NANOS);
+                })
+                .orElse(null);
     }
 
-    private static Stream<Latency> latencyOf(JudgedRun run) {
-        if (!Observation.named(run.findings().facts().drill()).equals(Optional.of(Observation.OBSERVE))) {
-            return Stream.empty();
-        }
+    private static Optional<Findings.Traffic> writes(JudgedRun run) {
         return run.findings().traffic().stream()
                 .filter(traffic -> traffic.kind().equals("write") && traffic.acknowledged() > 0)
-                .map(writes -> new Latency(run.run(), writes.medianNanos(), writes.p99Nanos()));
+                .findFirst();
     }
 
-    private static Stream<WriteRate> throughputOf(JudgedRun run) {
-        return Optional.ofNullable(run.findings().throughput()).stream()
-                .map(measured -> new WriteRate(run.run(), measured.clients(), measured.perSecond()));
+    private static @Nullable WriteRate throughput(List<JudgedRun> healthy) {
+        List<JudgedRun> runs = ScenarioCost.comparable(healthy.stream()
+                .filter(run -> run.findings().throughput() != null)
+                .toList());
+        List<MeasuredThroughput> rates = runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.findings().throughput()))
+                .toList();
+        return Figure.median(rates.stream()
+                        .map(rate -> Figure.exactly(Figure.Unit.WRITES, rate.perSecond()))
+                        .toList())
+                .map(median -> new WriteRate(
+                        runs.getFirst().run(),
+                        rates.getFirst().clients(),
+                        rates.getFirst().perSecond(),
+                        median))
+                .orElse(null);
     }
 }

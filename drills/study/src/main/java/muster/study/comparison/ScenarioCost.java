@@ -1,22 +1,19 @@
 package muster.study.comparison;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import muster.engine.check.FaultEffective;
-import muster.engine.check.Quantities;
-import muster.engine.history.Interval;
-import muster.engine.history.Prediction;
+import muster.engine.history.RunFacts;
 import muster.engine.history.Terminology;
 import muster.engine.history.Timers;
+import muster.engine.report.Figure;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.RunFigures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cost of one failure in one store, over several comparable runs. All of them have the same server version and the same timers as the
- * newest run.
+ * The cost of one failure in one store, over several comparable runs. All of them have the same site, server version and timers as
+ * the newest run. A duration is null if it is decided in no run; {@code times} then has its bound.
  *
  * @param store {@code etcd} or {@code postgres}
  * @param drill the name of the drill
@@ -38,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param linearizable the number of runs with a linearizable history
  * @param notLinearizable the number of runs with a history that is not linearizable. In the remaining runs this is undecided or was not
  *     checked
+ * @param times the durations with their intervals and verdicts
+ * @param undecided the number of included runs whose write outage is undecided
  */
 public record ScenarioCost(
         String store,
@@ -57,14 +56,9 @@ public record ScenarioCost(
         long lost,
         long diverged,
         int linearizable,
-        int notLinearizable) {
-
-    /** The phase in which the promotion of a standby starts. Stored reports contain the names of phases, so these must not change. */
-    public static final String PROMOTION = "promotion ordered";
-
-    private static final String FIRST_WRITE = "first acknowledged write";
-    private static final String REDUNDANCY = "full redundancy";
-    private static final int LAST_JUDGED_EXIT = 2;
+        int notLinearizable,
+        OutageCost times,
+        int undecided) {
 
     public ScenarioCost {
         runs = List.copyOf(runs);
@@ -79,27 +73,27 @@ public record ScenarioCost(
         List<JudgedRun> own = all.stream()
                 .filter(judged -> judged.findings().facts().drill().equals(drill))
                 .toList();
-        List<JudgedRun> complete = own.stream().filter(ScenarioCost::complete).toList();
-        List<JudgedRun> used = complete.stream()
-                .filter(judged -> comparable(complete.getFirst(), judged))
-                .toList();
+        List<JudgedRun> used =
+                comparable(own.stream().filter(ScenarioCost::complete).toList());
         List<Findings> findings = used.stream().map(JudgedRun::findings).toList();
+        List<RunFigures> figures = findings.stream().map(RunFigures::new).toList();
+        OutageCost times = OutageCost.of(figures);
         return new ScenarioCost(
                 store,
                 drill,
                 Terminology.product(store),
-                used.isEmpty()
-                        ? Terminology.product(store)
-                        : servers(used.getFirst().findings()),
-                used.isEmpty() ? null : used.getFirst().findings().facts().timers(),
+                used.isEmpty() ? Terminology.product(store) : servers(findings.getFirst()),
+                used.isEmpty() ? null : findings.getFirst().facts().timers(),
                 used.stream().map(JudgedRun::run).toList(),
                 own.size() - used.size(),
-                spread(findings, ScenarioCost::gap),
-                spread(findings, one -> phase(one, PROMOTION).map(Interval::fromNanos)),
-                spread(findings, ScenarioCost::afterOrder),
-                spread(findings, ScenarioCost::afterRecovery),
-                spread(findings, ScenarioCost::redundancy),
-                spread(findings, one -> Optional.of(TwoLeaders.nanos(one.lanes()))),
+                DurationSpread.of(times.total()),
+                DurationSpread.of(times.untilPromotion()),
+                DurationSpread.of(times.afterPromotion()),
+                DurationSpread.of(times.afterRecovery()),
+                DurationSpread.of(times.redundancy()),
+                DurationSpread.of(Figure.median(
+                                findings.stream().map(ScenarioCost::twoLeaders).toList())
+                        .orElse(null)),
                 findings.stream()
                         .mapToLong(one -> one.writeCounts().acknowledged()
                                 + one.writeCounts().acknowledgedLate())
@@ -107,32 +101,16 @@ public record ScenarioCost(
                 findings.stream().mapToLong(one -> one.writeCounts().lost()).sum(),
                 findings.stream().mapToLong(one -> one.writeCounts().diverged()).sum(),
                 count(findings, "holds"),
-                count(findings, "broken"));
-    }
-
-    /** Returns the command that measures this. */
-    public String command() {
-        return "muster run " + drill;
+                count(findings, "broken"),
+                times,
+                (int) figures.stream()
+                        .filter(run -> run.writeOutage().filter(Figure::decided).isEmpty())
+                        .count());
     }
 
     /** Describes the median write outage without the time for which the drill chose to wait, such as "until promotion + 234 ms". */
     public String outage() {
-        return outageAfterWait().orElse(gap == null ? "?" : Quantities.length(gap.medianNanos()));
-    }
-
-    /** Describes the outage for a sentence, such as "for 1.2 s" or "until recovery". */
-    String outageClause() {
-        return outageAfterWait().orElse("for " + outage());
-    }
-
-    /** Describes an outage that lasted until the drill promoted a standby or reverted the fault; empty if it ended by itself. */
-    public Optional<String> outageAfterWait() {
-        if (gap != null && ordered != null && afterOrder != null && gap.medianNanos() > ordered.medianNanos()) {
-            return Optional.of("until promotion + " + Quantities.length(afterOrder.medianNanos()));
-        }
-        return Optional.ofNullable(afterRecovery)
-                .map(DurationSpread::medianNanos)
-                .map(nanos -> nanos == 0 ? "until recovery" : "until recovery + " + Quantities.length(nanos));
+        return times.describe(Figure::brief);
     }
 
     /** True if there are runs to compare. */
@@ -140,25 +118,46 @@ public record ScenarioCost(
         return !runs.isEmpty();
     }
 
-    private static boolean complete(JudgedRun judged) {
-        Findings findings = judged.findings();
-        return findings.exit() <= LAST_JUDGED_EXIT
-                && findings.writeCounts().readBack()
-                && findings.verdicts().stream()
-                        .noneMatch(verdict -> FaultEffective.isNamed(verdict.check())
-                                && !verdict.verdict().equals("holds"));
+    /** Returns the number of runs with a decided write outage. */
+    int decided() {
+        return runs.size() - undecided;
     }
 
-    private static boolean comparable(JudgedRun newest, JudgedRun other) {
-        return newest.findings()
-                        .facts()
-                        .storeVersion()
-                        .equals(other.findings().facts().storeVersion())
-                && Objects.equals(
-                        newest.findings().facts().timers(),
-                        other.findings().facts().timers())
-                && newest.findings().facts().members().size()
-                        == other.findings().facts().members().size();
+    /** Returns the acknowledged writes that the store did not have afterwards, in all runs together. */
+    long missing() {
+        return lost + diverged;
+    }
+
+    /** True if a run saw two servers that called themselves the leader at the same time. */
+    boolean hadTwoLeaders() {
+        return twoLeaders != null && twoLeaders.mostNanos() > 0;
+    }
+
+    private static boolean complete(JudgedRun judged) {
+        return new RunFigures(judged.findings()).complete()
+                && judged.findings().writeCounts().readBack();
+    }
+
+    /** Returns the runs under the conditions of the first one. */
+    static List<JudgedRun> comparable(List<JudgedRun> runs) {
+        return runs.stream()
+                .filter(run ->
+                        alike(runs.getFirst().findings().facts(), run.findings().facts()))
+                .toList();
+    }
+
+    private static boolean alike(RunFacts one, RunFacts other) {
+        return one.site().equals(other.site())
+                && one.storeVersion().equals(other.storeVersion())
+                && Objects.equals(one.timers(), other.timers())
+                && one.members().size() == other.members().size();
+    }
+
+    private static Figure twoLeaders(Findings findings) {
+        return Figure.exactly(
+                Figure.Unit.NANOSECONDS,
+                TwoLeaders.nanos(
+                        findings.elections().leaders(), findings.instrument().worstStallNanos()));
     }
 
     private static String servers(Findings findings) {
@@ -167,58 +166,6 @@ public record ScenarioCost(
                         findings.facts().members().size(),
                         Terminology.product(findings.facts().store()),
                         findings.facts().storeVersion());
-    }
-
-    private interface Length {
-        Optional<Long> of(Findings findings);
-    }
-
-    private static @Nullable DurationSpread spread(List<Findings> findings, Length length) {
-        List<Long> lengths = new ArrayList<>();
-        findings.forEach(one -> length.of(one).ifPresent(lengths::add));
-        return DurationSpread.of(lengths).orElse(null);
-    }
-
-    private static Optional<Long> gap(Findings findings) {
-        return writeGap(findings).map(gap -> (gap.leastNanos() + gap.mostNanos()) / 2);
-    }
-
-    private static Optional<Long> afterRecovery(Findings findings) {
-        Interval fault = findings.fault();
-        return fault != null && findings.facts().prediction() instanceof Prediction.UntilRecovery
-                ? writeGap(findings)
-                        .map(Findings.Gap::window)
-                        .map(window -> Math.max(0, window.toNanos() - fault.toNanos()))
-                : Optional.empty();
-    }
-
-    private static Optional<Findings.Gap> writeGap(Findings findings) {
-        return findings.gaps().stream()
-                .filter(gap -> gap.of().equals("all") && gap.kind().equals("writes") && gap.undecided() == null)
-                .findFirst();
-    }
-
-    private static Optional<Long> afterOrder(Findings findings) {
-        Optional<Interval> ordered = phase(findings, PROMOTION);
-        Optional<Interval> written = phase(findings, FIRST_WRITE);
-        return ordered.isPresent() && written.isPresent()
-                ? Optional.of(written.get().toNanos() - ordered.get().fromNanos())
-                : Optional.empty();
-    }
-
-    private static Optional<Long> redundancy(Findings findings) {
-        Interval fault = findings.fault();
-        return fault == null
-                ? Optional.empty()
-                : phase(findings, REDUNDANCY)
-                        .map(reached -> Math.max(0, findings.zeroNanos() + reached.toNanos() - fault.toNanos()));
-    }
-
-    private static Optional<Interval> phase(Findings findings, String name) {
-        return findings.phases().stream()
-                .filter(phase -> phase.name().equals(name))
-                .flatMap(phase -> Optional.ofNullable(phase.at()).stream())
-                .findFirst();
     }
 
     private static int count(List<Findings> findings, String verdict) {

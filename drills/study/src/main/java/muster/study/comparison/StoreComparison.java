@@ -1,9 +1,15 @@
 package muster.study.comparison;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
+import muster.engine.drill.Observation;
+import muster.engine.history.Prediction;
+import muster.engine.report.Figure;
 import muster.engine.report.JudgedRun;
 
 /**
@@ -37,9 +43,15 @@ public record StoreComparison(
      * One part of the comparison in words.
      *
      * @param question what it answers
-     * @param text the answer, with the measured figures
+     * @param text the answer, with the measured figures; an empty line separates its paragraphs
      */
-    public record Answer(String question, String text) {}
+    public record Answer(String question, String text) {
+
+        /** Returns the paragraphs of the text. */
+        public List<String> paragraphs() {
+            return List.of(text.split("\n\n", -1));
+        }
+    }
 
     /**
      * One failure in both stores.
@@ -69,12 +81,30 @@ public record StoreComparison(
 
     /** Returns the commands that measure what a complete comparison lacks. */
     public List<String> missing() {
-        return Stream.concat(
-                        healthy.stream().flatMap(state -> state.missing().stream()),
-                        rounds.stream()
-                                .flatMap(round -> Stream.of(round.left(), round.right()))
-                                .filter(side -> !side.measured())
-                                .map(ScenarioCost::command))
+        return needed(1).stream().map(NeededRun::command).toList();
+    }
+
+    /**
+     * Returns the runs that are needed until each figure is decided in a number of runs. Each kind of run comes once before any is repeated,
+     * so that a measurement that is interrupted is as complete as it can be.
+     */
+    public List<NeededRun> needed(int repeat) {
+        Map<NeededRun, Integer> decided = new LinkedHashMap<>();
+        for (HealthyState state : healthy) {
+            decided.put(
+                    new NeededRun(Observation.OBSERVE.id(), state.store()),
+                    state.latency() == null ? 0 : state.latency().median().count());
+            decided.put(
+                    new NeededRun(Observation.THROUGHPUT.id(), state.store()),
+                    state.throughput() == null ? 0 : state.throughput().median().count());
+        }
+        rounds.stream()
+                .flatMap(round -> Stream.of(round.left(), round.right()))
+                .forEach(side -> decided.put(new NeededRun(side.drill(), side.store()), side.decided()));
+        return IntStream.range(0, repeat)
+                .boxed()
+                .flatMap(done -> decided.entrySet().stream().filter(entry -> entry.getValue() <= done))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -90,15 +120,15 @@ public record StoreComparison(
      * would be misleading.
      */
     private static String paused(ScenarioCost side) {
-        DurationSpread gap = side.gap();
-        if (gap == null) {
+        Figure outage = side.times().total();
+        if (outage == null) {
             return "had no measurable outage";
         }
-        DurationSpread both = side.twoLeaders();
-        if (both != null && both.medianNanos() > gap.medianNanos()) {
-            return "had two leaders at once, accepted no write " + side.outageClause();
-        }
-        return "accepted no write " + side.outageClause();
+        String two = side.hadTwoLeaders() ? "had two leaders at once, " : "";
+        return two
+                + (outage.decided() && outage.upper() <= Prediction.NO_GAP_LIMIT.toNanos()
+                        ? "kept accepting writes"
+                        : "accepted no write " + side.times().clause());
     }
 
     private static String kept(ScenarioCost side) {

@@ -1,41 +1,29 @@
 package muster.study.comparison;
 
 import java.util.List;
-import muster.engine.report.Findings;
+import muster.engine.report.Findings.LeaderPeriod;
 
 /**
- * Calculates how long two members reported themselves as leader at the same time. The members are polled separately, so the precision of
- * the result is the polling interval.
+ * Calculates how long a former leader still called itself the leader while its successor was known. Only a member that answers can do so: a
+ * dead or suspended one is no second leader.
  */
 final class TwoLeaders {
 
     private TwoLeaders() {}
 
-    static long nanos(List<Findings.Lane> lanes) {
+    /**
+     * @param leaders the leaders, by term
+     * @param stallNanos Muster's longest own delay; an answer may have been recorded that much later than it was given
+     */
+    static long nanos(List<LeaderPeriod> leaders, long stallNanos) {
         long overlap = 0;
-        for (int i = 0; i < lanes.size(); i++) {
-            for (int j = i + 1; j < lanes.size(); j++) {
-                overlap += overlap(lanes.get(i), lanes.get(j));
+        for (int i = 1; i < leaders.size(); i++) {
+            LeaderPeriod former = leaders.get(i - 1);
+            LeaderPeriod next = leaders.get(i);
+            if (!former.leader().equals(next.leader())) {
+                overlap += Math.max(0, former.toNanos() - Math.max(0, stallNanos) - next.fromNanos());
             }
         }
         return overlap;
-    }
-
-    private static long overlap(Findings.Lane one, Findings.Lane other) {
-        long overlap = 0;
-        for (Findings.RolePeriod mine : leaderTerms(one)) {
-            for (Findings.RolePeriod theirs : leaderTerms(other)) {
-                long from = Math.max(mine.fromNanos(), theirs.fromNanos());
-                long to = Math.min(mine.toNanos(), theirs.toNanos());
-                overlap += Math.max(0, to - from);
-            }
-        }
-        return overlap;
-    }
-
-    private static List<Findings.RolePeriod> leaderTerms(Findings.Lane lane) {
-        return lane.stretches().stream()
-                .filter(stretch -> stretch.state().equals("leader"))
-                .toList();
     }
 }

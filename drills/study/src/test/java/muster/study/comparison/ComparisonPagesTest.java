@@ -1,5 +1,8 @@
 package muster.study.comparison;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static muster.engine.error.ExpectedError.error;
+import muster.pages.error.PageError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -9,8 +12,10 @@ import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.SampleEvidence;
+import muster.pages.Dom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
 
 class ComparisonPagesTest {
 
@@ -57,6 +62,57 @@ class ComparisonPagesTest {
                 .contains(
                         "<a href=\"../runs/throughput/1/report.html\">at least 450 writes/s",
                         "<a href=\"../runs/observe/1/report.html\">median ");
+    }
+
+    @Test
+    void conclusion_survivesAndIsShownAsText(@TempDir Path state) throws Exception {
+        StoreComparison empty = StoreComparison.of("postgres", "etcd", List.of());
+        Path markdown = ComparisonPages.write(empty, state, state).get(1);
+        String marker = "<!-- notes: conclusion -->\n";
+        Files.writeString(markdown, Files.readString(markdown).replace(marker, marker + "I pay $1 for *Raft*. <b>\n"));
+
+        List<Path> pages = ComparisonPages.write(measured(), state, state);
+
+        assertThat(markdown).content().contains("1.05 s").containsOnlyOnce("I pay $1 for *Raft*. <b>\n");
+        assertThat(pages.getLast()).content().contains("I pay $1 for <em>Raft</em>. &lt;b&gt;");
+    }
+
+    @Test
+    void conclusion_survivesAWindowsEditorAndALostMarker(@TempDir Path state) throws Exception {
+        Path markdown = ComparisonPages.write(measured(), state, state).get(1);
+        String saved = "\uFEFF"
+                + Files.readString(markdown)
+                        .replace("<!-- end of notes", "Raft für alle.\n<!-- end of notes")
+                        .replace("\n", "\r\n");
+        Files.writeString(markdown, saved);
+        ComparisonPages.write(measured(), state, state);
+        assertThat(Files.readString(markdown)).isEqualTo(saved);
+
+        String damaged = saved.replace("<!-- end of notes -->", "");
+        Files.writeString(markdown, damaged);
+        assertThatThrownBy(() -> ComparisonPages.write(measured(), state, state))
+                .satisfies(error(PageError.STRAY_MARKER));
+        assertThat(Files.readString(markdown)).isEqualTo(damaged);
+    }
+
+    @Test
+    void picture_showsBothStoresOnOneAxis(@TempDir Path state) throws Exception {
+        List<Path> pages = ComparisonPages.write(measured(), state, state);
+
+        String svg = Files.readString(state.resolve("comparison.svg"));
+        assertThat(Dom.all(Dom.parse(svg), "text"))
+                .extracting(Element::getTextContent)
+                .containsSequence("The leader is killed", "PostgreSQL", "not measured", "etcd", "1.05 s")
+                .containsOnlyOnce("0 s");
+        assertThat(pages.get(1)).content().contains("](comparison.svg)");
+        assertThat(pages.get(2)).content().contains(svg);
+    }
+
+    private static StoreComparison measured() {
+        return StoreComparison.of(
+                "postgres",
+                "etcd",
+                List.of(new JudgedRun(RUN, SampleEvidence.report().findings())));
     }
 
     @Test

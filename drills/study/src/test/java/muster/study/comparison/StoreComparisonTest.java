@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import muster.engine.history.Interval;
 import muster.engine.history.Prediction;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
+import muster.engine.report.Findings.LeaderPeriod;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.MeasuredThroughput;
+import muster.engine.report.RunFigures;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.Test;
 
@@ -66,25 +70,71 @@ class StoreComparisonTest {
     }
 
     @Test
-    void medianOfEvenCount_liesBetweenMiddleValues() {
-        assertThat(DurationSpread.of(List.of(4L, 1L, 3L, 2L))).contains(new DurationSpread(4, 1, 2, 4));
-        assertThat(DurationSpread.of(List.of(5L, 1L, 3L))).contains(new DurationSpread(3, 1, 3, 5));
-        assertThat(DurationSpread.of(List.of())).isEmpty();
+    void twoLeaders_areCountedWhileTheFormerOneStillAnswers() {
+        List<LeaderPeriod> leaders = List.of(new LeaderPeriod("p1", 1, 0, 10), new LeaderPeriod("p2", 2, 4, 20));
+
+        assertThat(TwoLeaders.nanos(leaders, 0)).isEqualTo(6);
+        assertThat(TwoLeaders.nanos(leaders, 7)).isZero();
     }
 
     @Test
-    void twoLeaders_areCountedWhileTheyOverlap() {
-        List<Findings.Lane> lanes = List.of(
-                lane("p1", new Findings.RolePeriod(0, 10, "leader", 1), new Findings.RolePeriod(10, 20, "follower", 2)),
-                lane("p2", new Findings.RolePeriod(0, 4, "follower", 1), new Findings.RolePeriod(4, 20, "leader", 2)));
+    void deadLeader_isNoSecondLeaderInTheLanesOfAnEarlierVersion() {
+        Findings late = changed(
+                sample.exit(),
+                sample.phases(),
+                List.of(
+                        lane("m2", new Findings.RolePeriod(0, 9 * SECOND, "leader", 4)),
+                        lane("m3", new Findings.RolePeriod(6 * SECOND, 20 * SECOND, "leader", 5))),
+                sample.writeCounts());
 
-        assertThat(TwoLeaders.nanos(lanes)).isEqualTo(6);
+        assertThat(compare(late).rounds().getFirst().sentence()).doesNotContain("two leaders");
+    }
+
+    @Test
+    void repeatedRuns_giveAMedianWithItsRangeAndNeedNoMore() {
+        Findings.Gap gap = sample.gaps().getFirst();
+        StoreComparison comparison = compare(LongStream.of(3, 1, 2)
+                .mapToObj(seconds -> with(
+                        sample,
+                        gap,
+                        new Findings.Gap("all", "writes", 99, gap.window(), seconds * SECOND, seconds * SECOND, null)))
+                .toArray(Findings[]::new));
+
+        assertThat(ComparisonView.overview(comparison)
+                        .rows()
+                        .get(2)
+                        .cells()
+                        .getLast()
+                        .text())
+                .isEqualTo("2.00 s (1.00 s to 3.00 s in 3 runs), none lost");
+        NeededRun kill = new NeededRun("etcd-leader-kill", "etcd");
+        assertThat(comparison.needed(3)).hasSize(3 * 13).doesNotContain(kill);
+        assertThat(comparison.needed(4)).containsOnlyOnce(kill);
+        assertThat(comparison.needed(3).subList(0, 13)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void asynchronousFailoverWithoutALoss_isCalledLuck() {
+        Findings failover =
+                Json.read(Findings.class, Json.write(sample).replace("\"etcd-leader-kill\"", "\"postgres-failover\""));
+
+        assertThat(compare(failover).answers().getFirst().text())
+                .contains("the RPO is above 0. Losing nothing in 1 failover here was luck, not a guarantee.");
+    }
+
+    private static StoreComparison compare(Findings... runs) {
+        return StoreComparison.of(
+                "postgres",
+                "etcd",
+                Stream.of(runs)
+                        .map(run -> new JudgedRun(run.facts().run(), run))
+                        .toList());
     }
 
     @Test
     void timeAfterPromotionOrder_isReportedSeparately() {
         Findings ordered = phases(List.of(
-                new Findings.Phase(ScenarioCost.PROMOTION, new Interval(3 * SECOND, 3 * SECOND), "p2"),
+                new Findings.Phase(RunFigures.PROMOTION, new Interval(3 * SECOND, 3 * SECOND), "p2"),
                 new Findings.Phase("first acknowledged write", new Interval(3 * SECOND, 4 * SECOND), "")));
 
         ScenarioCost etcd = StoreComparison.of(
@@ -101,12 +151,11 @@ class StoreComparisonTest {
         Findings split = changed(
                 sample.exit(),
                 sample.phases(),
-                List.of(
-                        lane("p1", new Findings.RolePeriod(0, 12 * SECOND, "leader", 1)),
-                        lane("p2", new Findings.RolePeriod(0, 12 * SECOND, "leader", 2))),
+                sample.lanes(),
                 Json.read(
                         Findings.WriteCounts.class,
                         Json.write(sample.writeCounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
+        split = with(split, sample.elections().leaders().getFirst(), new LeaderPeriod("m2", 4, 0, 12 * SECOND));
 
         StoreComparison.Round round = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", split)))
@@ -129,7 +178,7 @@ class StoreComparisonTest {
                 .rounds()
                 .getFirst()
                 .right();
-        assertThat(etcd.redundancy()).isEqualTo(new DurationSpread(1, 2 * SECOND, 2 * SECOND, 2 * SECOND));
+        assertThat(etcd.redundancy()).isEqualTo(new DurationSpread(1, SECOND, 2 * SECOND, 2 * SECOND));
     }
 
     @Test
@@ -141,9 +190,12 @@ class StoreComparisonTest {
         String text = answers.stream().map(StoreComparison.Answer::text).reduce("", (all, next) -> all + " " + next);
         assertThat(text.strip().split("\\s+")).hasSizeBetween(240, 340);
         assertThat(text)
-                .contains("etcd accepted no write for 1.", " and lost nothing")
-                .contains("No run has measured a PostgreSQL failover.");
-        assertThat(answers).extracting(StoreComparison.Answer::question).endsWith("When to pick which");
+                .contains("one automatic election: 1.05 s here", "promotes the standby (not measured)")
+                .contains(
+                        "Raft", "majority", "asynchronous streaming", "Synchronous streaming", "RPO", "PC/EC", "PA/EL");
+        assertThat(answers)
+                .extracting(StoreComparison.Answer::question)
+                .containsExactly("How do the guarantees differ?", "When to pick which?");
     }
 
     @Test
@@ -198,7 +250,7 @@ class StoreComparisonTest {
     @Test
     void outage_leavesOutTheWaitForAPromotion() {
         Findings promoted = phases(List.of(
-                new Findings.Phase(ScenarioCost.PROMOTION, new Interval(SECOND, SECOND), "by the drill"),
+                new Findings.Phase(RunFigures.PROMOTION, new Interval(SECOND, SECOND), "by the drill"),
                 new Findings.Phase("first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2")));
 
         ScenarioCost cost =
@@ -229,7 +281,7 @@ class StoreComparisonTest {
     }
 
     @Test
-    void healthyState_comesFromTheNewestCompleteRunWithoutAFailure() {
+    void healthyState_comesFromTheCompleteRunsWithoutAFailure() {
         HealthyState state = HealthyState.of(
                 "etcd",
                 List.of(
@@ -245,8 +297,11 @@ class StoreComparisonTest {
                                 "older",
                                 SampleEvidence.observation("throughput", 0, new MeasuredThroughput(32, 7, SECOND)))));
 
-        assertThat(state.throughput()).isEqualTo(new HealthyState.WriteRate("newer", 32, 4_500));
-        assertThat(state.missing()).containsExactly("muster observe --store etcd");
+        HealthyState.WriteRate rate = Objects.requireNonNull(state.throughput());
+        assertThat(rate.run()).isEqualTo("newer");
+        assertThat(rate.perSecond()).isEqualTo(4_500);
+        assertThat(rate.median().text()).isEqualTo("2 253 (7 to 4 500 in 2 runs)");
+        assertThat(state.latency()).isNull();
     }
 
     private static Findings with(Findings findings, Record part, Record replacement) {

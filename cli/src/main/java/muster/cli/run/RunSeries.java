@@ -1,0 +1,133 @@
+package muster.cli.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import muster.catalog.SourcedDrill;
+import muster.cli.context.CliContext;
+import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.SteadinessFlags;
+import muster.cli.screen.Paragraph;
+import muster.engine.drill.Drill;
+import muster.engine.drill.Observation;
+import muster.engine.error.Exit;
+import muster.engine.error.UserException;
+import muster.engine.fault.DiskFull;
+import muster.engine.report.Findings;
+import muster.lab.DiskLimit;
+import muster.lab.Lab;
+import muster.lab.LabSite;
+import muster.lab.LabSpec;
+import muster.lab.TimerProfile;
+import muster.sites.OpenCluster;
+import muster.study.comparison.NeededRun;
+
+/** Makes several runs in one lab, with their progress and the time that is left on standard error. */
+public final class RunSeries {
+
+    private static final Duration OBSERVED = Duration.ofSeconds(10);
+    private static final Duration SATURATED = Duration.ofSeconds(5);
+
+    private final CliContext context;
+    private final SteadinessFlags steadiness;
+
+    public RunSeries(CliContext context, SteadinessFlags steadiness) {
+        this.context = context;
+        this.steadiness = steadiness;
+    }
+
+    /** A drill with the text that its run stores. */
+    private record Planned(Drill drill, String text) {
+
+        boolean fillsDisk() {
+            return drill.injects().stream().anyMatch(inject -> inject.fault() instanceof DiskFull);
+        }
+    }
+
+    /**
+     * Makes each run once, in the lab that is up or in a new one. Goes on after a run that is broken, undecided or not steady.
+     *
+     * @return 0, or the exit code of the run that ended the series: it failed, left a fault open or was interrupted
+     */
+    public int run(List<NeededRun> needed) throws InterruptedException {
+        if (needed.isEmpty()) {
+            return Exit.OK;
+        }
+        List<Planned> runs = needed.stream().map(this::plan).toList();
+        LabSpec servers =
+                new LabSpec(uses(runs, LabSite.ETCD) ? 3 : 0, TimerProfile.STOCK, uses(runs, LabSite.POSTGRES) ? 2 : 0);
+        LabSpec spec = runs.stream().anyMatch(Planned::fillsDisk) ? servers.with(DiskLimit.USUAL) : servers;
+        return new LabSession(context, false).with(spec, lab -> runAll(runs, lab));
+    }
+
+    private static boolean uses(List<Planned> runs, String store) {
+        return runs.stream().anyMatch(run -> run.drill().store().equals(store));
+    }
+
+    private Planned plan(NeededRun run) {
+        Optional<Observation> observation = Observation.named(run.drill());
+        if (observation.isEmpty()) {
+            SourcedDrill drill = steadiness.apply(context, context.drills().find(run.drill()));
+            return new Planned(drill.drill(), drill.text());
+        }
+        Duration length = observation.get() == Observation.THROUGHPUT ? SATURATED : OBSERVED;
+        return new Planned(
+                observation.get().drill(length, run.store(), List.of()),
+                "# observed for %ds\n".formatted(length.toSeconds()));
+    }
+
+    private int runAll(List<Planned> runs, Lab lab) throws InterruptedException {
+        TimeLeft time = new TimeLeft(runs.stream().map(Planned::drill).toList());
+        long began = System.nanoTime();
+        for (int i = 0; i < runs.size(); i++) {
+            Planned run = runs.get(i);
+            context.terminal()
+                    .err()
+                    .println(context.terminal()
+                            .errStyle()
+                            .strong("%d of %d: %s%s · %s"
+                                    .formatted(
+                                            i + 1,
+                                            runs.size(),
+                                            run.drill().name(),
+                                            Observation.named(run.drill().name())
+                                                            .isPresent()
+                                                    ? " " + run.drill().store()
+                                                    : "",
+                                            time.describe(i, Duration.ofNanos(System.nanoTime() - began)))));
+            int exit = runOne(run, lab);
+            if (exit > Exit.UNDECIDED) {
+                return exit;
+            }
+        }
+        return Exit.OK;
+    }
+
+    private int runOne(Planned run, Lab lab) throws InterruptedException {
+        if (run.fillsDisk() && lab.facts().spec().disk() == null) {
+            note(
+                    "skipped",
+                    "The lab that is up has no disk limit. After \"muster lab down\", this command starts one that has.");
+            return Exit.UNDECIDED;
+        }
+        try (OpenCluster cluster = context.sites().drillCluster(run.drill().store())) {
+            BlastRadiusConfirmation confirmed =
+                    new BlastRadiusConfirmation(context, cluster.site().name());
+            Findings findings = new DrillCommandRunner(context, false, confirmed, new MetricsFlags(), steadiness)
+                    .rehearse(run.drill(), run.text(), cluster)
+                    .findings();
+            note("measured", findings.sentence());
+            return findings.exit();
+        } catch (UserException e) {
+            if (e.exit() != Exit.UNDECIDED) {
+                throw e;
+            }
+            note("skipped", "%s\nNext: %s".formatted(e.getMessage(), e.remedy()));
+            return Exit.UNDECIDED;
+        }
+    }
+
+    private void note(String label, String text) {
+        context.terminal().err().println(Paragraph.labelled("  " + label, 13, text) + "\n");
+    }
+}
