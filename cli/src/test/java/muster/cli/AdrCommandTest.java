@@ -47,6 +47,7 @@ class AdrCommandTest {
         assertThat(written.exit()).isZero();
         Path record = Path.of(written.out().strip());
         assertThat(record).content().contains("Which election timeout for lab?", "../runs/" + SLOW);
+        assertThat(written.err()).contains("Not decided", "trade-off", "--use 'an election timeout of 5 s'");
         assertThat(muster("adr", "check").out()).contains("1 record checked");
 
         Files.writeString(record, Files.readString(record).replace("1.24 s", "0.24 s"));
@@ -62,6 +63,9 @@ class AdrCommandTest {
             {"adr", STOCK, RecordedState.POSTGRES_RUN},
             {"adr", "nothing"},
             {"adr"},
+            {"adr", "--decision", "postgres"},
+            {"adr", "postgres-durability", "--repeat", "0"},
+            {"adr", "--decision", "postgres-replication", "--run", "--use", "x"},
             {"adr", STOCK, SLOW, "--use", "x"}
         }) {
             Typed refused = muster(arguments);

@@ -111,11 +111,23 @@ class UndecidedRunTest {
         assertThat(log).contains("availability undecided").doesNotContain("Nothing that a client noticed");
     }
 
-    @Test
-    void decision_isNotBasedOnIt() throws Exception {
-        store(false);
-        assertThat(muster("adr", RUN).err()).contains("is undecided");
-        assertThat(state.resolve("adr")).doesNotExist();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void decisionRecord_hasTheBoundAndSetsNoLimitByIt(boolean earlierVersion) throws Exception {
+        store(earlierVersion);
+        Path other = Files.createDirectories(state.resolve("runs/etcd-leader-kill/2026-12-20T15-21-23Z"));
+        Files.copy(
+                Path.of("../drills/pages/src/test/resources/muster/pages/decision/timers-k3s.json"),
+                other.resolve("report.json"));
+        Files.createFile(other.resolve("journal.jsonl"));
+
+        Typed written = muster("adr", RUN, other.toString(), "--use", "an election timeout of 1 s");
+
+        String record = Files.readString(Path.of(written.out().strip()));
+        assertBound(record);
+        assertThat(record)
+                .contains("with no decided run", "missing writes at most 0")
+                .doesNotContain("; write outage at most");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import muster.catalog.SharedDecisions;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
@@ -52,7 +53,9 @@ public final class AdrCheckCommand extends MusterCommand {
                     context().typed().without("--out").suggestion());
         }
         AdrFolder folder = AdrCommand.folder(context(), out);
-        List<Problem> problems = new AdrCheck(folder, ReportFile.all(state()), new RunDecisions(context())::of).run();
+        List<Problem> problems = new AdrCheck(
+                        folder, ReportFile.all(state()), new RunDecisions(context())::of, SharedDecisions.named())
+                .run();
         if (format.json()) {
             stdout().println(Json.writeIndented(problems));
         } else if (problems.isEmpty()) {

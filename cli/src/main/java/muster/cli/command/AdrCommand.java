@@ -4,20 +4,38 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import muster.catalog.SharedDecisions;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.cli.flags.MeasureFlags;
+import muster.cli.flags.SteadinessFlags;
+import muster.cli.run.DecisionRuns;
 import muster.cli.run.ReportFile;
 import muster.cli.run.RunDecisions;
+import muster.cli.run.RunSeries;
+import muster.cli.screen.DecisionScreen;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
+import muster.engine.drill.DrillDecision;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.history.RunFolder;
+import muster.engine.report.JudgedRun;
+import muster.pages.decision.AdrFile;
 import muster.pages.decision.AdrFolder;
 import muster.pages.decision.DecisionBasis;
 import muster.pages.decision.DecisionBasis.DecidingRun;
+import muster.pages.decision.DecisionTerms;
+import muster.pages.markup.EditedPage;
+import muster.study.comparison.NeededRun;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,13 +46,16 @@ import picocli.CommandLine.Parameters;
         subcommands = AdrCheckCommand.class,
         footer = {
             "",
-            "Muster proposes the option with the fewest missing writes, then the shortest",
-            "outage, then the fastest writes. To accept it, change the status in the file.",
-            "Your own text stays when you run this again.",
+            "The record states the guarantee and the drawback of each option, with the runs",
+            "as evidence. Muster chooses nothing: you decide with --use, and accept the",
+            "record by changing its status. Your text, title and choice stay when you run",
+            "this again. With --run or --repeat, RUN is a drill and means all its lab runs.",
             "",
             "  muster adr postgres-durability",
-            "  muster adr etcd-leader-kill/TIME etcd-leader-kill/TIME --out adr",
+            "  muster adr postgres-durability --repeat 3",
             "  muster adr postgres-durability --use \"synchronous_commit = on\"",
+            "  muster adr --decision postgres-replication --run --for basecamp",
+            "  muster adr etcd-leader-kill/TIME etcd-leader-kill/TIME --out adr",
             "  muster adr check"
         })
 public final class AdrCommand extends MusterCommand {
@@ -45,11 +66,33 @@ public final class AdrCommand extends MusterCommand {
             description = "Runs that measured the options; a drill's name is its latest run.")
     private List<String> names = List.of();
 
+    @Option(names = "--use", paramLabel = "OPTION", description = "Option that you choose (default: none yet).")
+    private String choice = "";
+
+    @Option(names = "--title", paramLabel = "TEXT", description = "Title (default: the choice, or the question).")
+    private String title = "";
+
+    @Option(names = "--for", paramLabel = "NAME", description = "System that you decide for (default: the site).")
+    private String subject = "";
+
     @Option(
-            names = "--use",
+            names = "--consider",
             paramLabel = "OPTION",
-            description = "Measured option to choose (default: by the figures).")
-    private @Nullable String choice;
+            description = "Add an option that was not measured. Repeatable.")
+    private List<String> considered = new ArrayList<>();
+
+    @Option(
+            names = "--decision",
+            paramLabel = "NAME",
+            completionCandidates = DecisionNames.class,
+            description = "Shared decision to answer, such as postgres-replication; without RUN, from all its runs.")
+    private String decision = "";
+
+    @Mixin
+    private MeasureFlags measure = new MeasureFlags();
+
+    @Mixin
+    private SteadinessFlags steadiness = new SteadinessFlags();
 
     @Option(names = "--supersedes", paramLabel = "N", description = "Number of the record that this one replaces.")
     private @Nullable Integer supersedes;
@@ -57,26 +100,105 @@ public final class AdrCommand extends MusterCommand {
     @Option(names = "--out", paramLabel = "DIR", description = "Folder with your decision records.")
     private @Nullable Path out;
 
+    /** The values of {@code --decision}. */
+    static final class DecisionNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return SharedDecisions.named().keySet().iterator();
+        }
+    }
+
     @Override
-    public Integer call() throws IOException {
-        if (names.isEmpty()) {
+    public Integer call() throws IOException, InterruptedException {
+        int repeat = measure.runs(context().typed());
+        steadiness.validate(context());
+        Optional<DrillDecision> named = namedDecision();
+        if (names.isEmpty() && named.isEmpty()) {
             throw UserException.usage(CliError.NO_RUNS_GIVEN.with(), "muster adr postgres-durability");
         }
-        RunDecisions decisions = new RunDecisions(context());
-        List<DecidingRun> runs = new ArrayList<>();
+        DecisionTerms terms = terms();
+        DecisionRuns gathered = new DecisionRuns(context(), drills(named));
+        if (repeat > 0) {
+            List<NeededRun> needed = gathered.needed(repeat);
+            terms.requireChoiceIn(named.orElseGet(
+                    () -> context().drills().find(names.getFirst()).drill().decision()));
+            int exit = new RunSeries(context(), steadiness).run(needed);
+            if (exit != Exit.OK) {
+                return exit;
+            }
+        }
+        List<JudgedRun> runs = repeat > 0 ? gathered.inLab() : names.isEmpty() ? gathered.onNewestSite() : namedRuns();
+        if (runs.isEmpty()) {
+            throw UserException.undecided(
+                            CliError.DECISION_WITHOUT_RUNS.with(String.join(", ", gathered.drills())),
+                            "muster adr --help")
+                    .withRemedy(context()
+                            .typed()
+                            .withSwitch(repeat > 0 ? SteadinessFlags.ALLOW : "--run")
+                            .suggestion());
+        }
+        DecisionBasis basis = basis(runs, named);
+        Path file = folder(context(), out).write(basis, terms, supersedes);
+        stdout().println(context().shorten(file));
+        if (new AdrFile(EditedPage.read(file)).isOpen()) {
+            terminal().err().print(new DecisionScreen(terminal().errStyle()).open(basis.decision()));
+        }
+        return Exit.OK;
+    }
+
+    private Optional<DrillDecision> namedDecision() {
+        Map<String, DrillDecision> all = SharedDecisions.named();
+        if (!decision.isEmpty() && !all.containsKey(decision)) {
+            throw UserException.usage(
+                    CliError.UNKNOWN_DECISION.with(decision, String.join(", ", all.keySet())),
+                    context().typed().with("--decision", "postgres-replication").suggestion());
+        }
+        return Optional.ofNullable(all.get(decision));
+    }
+
+    private DecisionTerms terms() {
+        return new DecisionTerms(
+                decision,
+                ForeignText.line(subject).strip(),
+                ForeignText.line(title).strip(),
+                choice.strip(),
+                considered.stream()
+                        .map(option -> ForeignText.line(option).strip())
+                        .filter(option -> !option.isEmpty())
+                        .toList());
+    }
+
+    private List<String> drills(Optional<DrillDecision> named) {
+        return names.isEmpty()
+                ? named.orElseThrow().options().stream()
+                        .flatMap(option -> option.drills().stream())
+                        .distinct()
+                        .toList()
+                : names;
+    }
+
+    private List<JudgedRun> namedRuns() {
+        List<JudgedRun> runs = new ArrayList<>();
         for (String name : names) {
             RunFolder run = state().find(name);
             if (!Files.exists(run.report("json"))) {
                 throw UserException.usage(
                         CliError.RUN_WITHOUT_REPORT.with(name), Suggestion.of("muster report %s", name));
             }
-            runs.add(decisions.of(ReportFile.named(state(), run)));
+            runs.add(ReportFile.named(state(), run));
         }
-        DecisionBasis basis = DecisionBasis.of(
-                runs, () -> ReportFile.all(state()).stream().map(decisions::of).toList());
-        Path file = folder(context(), out).write(basis, choice, supersedes);
-        stdout().println(context().shorten(file));
-        return Exit.OK;
+        return runs;
+    }
+
+    private DecisionBasis basis(List<JudgedRun> runs, Optional<DrillDecision> named) {
+        RunDecisions decisions = new RunDecisions(context());
+        Function<JudgedRun, DecidingRun> deciding =
+                run -> named.map(one -> new DecidingRun(run, one)).orElseGet(() -> decisions.of(run));
+        return DecisionBasis.of(
+                runs.stream().map(deciding).toList(),
+                () -> named.isPresent()
+                        ? List.of()
+                        : ReportFile.all(state()).stream().map(deciding).toList());
     }
 
     /** Returns the folder with the decision records of the user. */

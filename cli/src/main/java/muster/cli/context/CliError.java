@@ -21,6 +21,8 @@ public enum CliError implements ErrorTemplate {
     EXAM_EVIDENCE_MISSING("this exam cannot be graded again: {reason}"),
     EXAM_LEFT_OPEN("{site} is not healthy after the exam: {reason}"),
     EXAM_UNREADABLE("{file} cannot be read"),
+    DECISION_WITHOUT_RUNS("there is no complete run of {drills}"),
+    UNKNOWN_DECISION("--decision: no decision is called \"{decision}\". Decisions: {decisions}"),
     INVALID_REPEAT("--repeat: {count} is not between 1 and {most}"),
     INVALID_RATE("--rate {rate} is not a number of calls per second from 1 to {limit}"),
     INVALID_SWITCH_VARIABLE("{variable} is \"{value}\", but must be 1 or 0"),

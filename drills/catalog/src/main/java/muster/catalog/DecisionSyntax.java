@@ -53,31 +53,98 @@ final class DecisionSyntax {
                             new Keyword.WithoutValue<>("k3s", "Heartbeat 500 ms, election 5000 ms.", "k3s"))),
             Optional.of(""));
 
+    private static final Field<String> GUARANTEE = new Field<>(
+            "guarantee",
+            "What the option promises, whatever a run measures.",
+            new ProseShape(400, true),
+            Optional.of(""));
+
+    private static final Field<String> DRAWBACK =
+            new Field<>("drawback", "What the option costs.", new ProseShape(400, true), Optional.of(""));
+
+    private static final Field<Boolean> RPO = new Field<>(
+            "rpo",
+            "Whether the option can lose acknowledged writes by design.",
+            new Choice<>(
+                    "recovery point objective",
+                    List.of(
+                            new Keyword.WithoutValue<>("zero", "A lost write challenges the decision.", false),
+                            new Keyword.WithoutValue<>("above-zero", "A failover without a loss was luck.", true))),
+            Optional.of(false));
+
     private static final Fields<DecisionOption> OPTION = new Fields<>(
-            List.of(USE, DRILLS, MEMBERS, TIMERS, FaultSyntax.COMMIT),
+            List.of(USE, DRILLS, MEMBERS, TIMERS, FaultSyntax.COMMIT, GUARANTEE, DRAWBACK, RPO),
             values -> Optional.of(new DecisionOption(
                     values.get(USE),
-                    values.get(DRILLS).stream().map(LocatedValue::value).toList(),
+                    plain(values.get(DRILLS)),
                     values.get(MEMBERS),
                     values.get(TIMERS),
-                    values.get(FaultSyntax.COMMIT))));
+                    values.get(FaultSyntax.COMMIT),
+                    values.get(GUARANTEE),
+                    values.get(DRAWBACK),
+                    values.get(RPO))));
 
-    private static final Field<List<LocatedValue<DecisionOption>>> OPTIONS = new Field<>(
-            "options",
-            "The options. The first is chosen unless its figures are clearly worse.",
-            new ListShape<>("option", OPTION));
+    private static final Field<List<LocatedValue<DecisionOption>>> OPTIONS =
+            new Field<>("options", "The options that drills measure.", new ListShape<>("option", OPTION));
+
+    private static final Field<List<LocatedValue<DecisionOption>>> ALTERNATIVES = new Field<>(
+            "alternatives",
+            "The options that no drill measures.",
+            new ListShape<>(
+                    "alternative",
+                    new Fields<>(
+                            List.of(USE, GUARANTEE, DRAWBACK, RPO),
+                            values -> Optional.of(new DecisionOption(
+                                    values.get(USE),
+                                    List.of(),
+                                    0,
+                                    "",
+                                    "",
+                                    values.get(GUARANTEE),
+                                    values.get(DRAWBACK),
+                                    values.get(RPO))))),
+            Optional.of(List.of()));
+
+    private static final Field<String> TRADE_OFF = new Field<>(
+            "trade-off", "What the options trade against each other.", new ProseShape(600, true), Optional.of(""));
+
+    private static final Field<String> FAILURE_NAME =
+            new Field<>("name", "The heading of its column in a record.", new ProseShape(80, true));
+
+    private static final Field<List<LocatedValue<String>>> FAILURE_DRILLS =
+            new Field<>("drills", "The drills that inject it.", DRILLS.shape());
+
+    private static final Field<List<LocatedValue<DrillDecision.Failure>>> FAILURES = new Field<>(
+            "failures",
+            "The drills that inject the same failure. Only their runs are compared; any other drill is a failure of its own.",
+            new ListShape<>(
+                    "failure",
+                    new Fields<>(
+                            List.of(FAILURE_NAME, FAILURE_DRILLS),
+                            values -> Optional.of(new DrillDecision.Failure(
+                                    values.get(FAILURE_NAME), plain(values.get(FAILURE_DRILLS)))))),
+            Optional.of(List.of()));
 
     private static final Fields<DrillDecision> OWN = new Fields<>(
-            List.of(ASK, OPTIONS),
+            List.of(ASK, OPTIONS, TRADE_OFF, FAILURES, ALTERNATIVES),
             values -> Optional.of(new DrillDecision(
                     values.get(ASK),
-                    values.get(OPTIONS).stream().map(LocatedValue::value).toList())));
+                    plain(values.get(OPTIONS)),
+                    values.get(TRADE_OFF),
+                    plain(values.get(FAILURES)),
+                    plain(values.get(ALTERNATIVES)))));
+
+    /** The shared decisions, each under its name. */
+    static final List<Keyword<DrillDecision>> SHARED =
+            new SharedParts("shared-decisions.yaml").keywords("decisions", "decision", OWN);
 
     /** The name of a shared decision, or one of the drill's own. */
-    static final ValueShape<DrillDecision> SHAPE = new TextOrStructureShape<>(
-            new Choice<>(
-                    "shared decision", new SharedParts("shared-decisions.yaml").keywords("decisions", "decision", OWN)),
-            OWN);
+    static final ValueShape<DrillDecision> SHAPE =
+            new TextOrStructureShape<>(new Choice<>("shared decision", SHARED), OWN);
+
+    private static <T> List<T> plain(List<LocatedValue<T>> values) {
+        return values.stream().map(LocatedValue::value).toList();
+    }
 
     private DecisionSyntax() {}
 }

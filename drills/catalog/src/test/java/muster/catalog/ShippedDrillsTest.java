@@ -119,6 +119,10 @@ class ShippedDrillsTest {
         Drill drill = DrillReader.read(file).drill();
         DrillDecision decision = drill.decision();
         assertThat(decision.question()).contains("{site}").endsWith("?");
+        assertThat(decision.tradeOff()).isNotEmpty();
+        assertThat(decision.options())
+                .noneMatch(option ->
+                        option.guarantee().isEmpty() || option.drawback().isEmpty());
         assertThat(decision.options())
                 .hasSizeGreaterThan(1)
                 .anyMatch(option -> option.drills().contains(drill.name()));

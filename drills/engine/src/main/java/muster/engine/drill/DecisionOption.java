@@ -1,6 +1,7 @@
 package muster.engine.drill;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * One option of a decision, and the runs that measure it.
@@ -10,14 +11,43 @@ import java.util.List;
  * @param members the number of members that the cluster must have; 0 if any number measures it
  * @param timers the timers that etcd must have, {@code stock} or {@code k3s}; empty if any measure it
  * @param synchronousCommit the level of {@code synchronous_commit} that must be in force; empty if any measures it
+ * @param guarantee what it promises, whatever a run measures; empty if the drill does not say
+ * @param drawback what it costs; empty if the drill does not say
+ * @param mayLoseWrites true if it can lose acknowledged writes by design, so that a run without a loss was luck
  */
-public record DecisionOption(String name, List<String> drills, int members, String timers, String synchronousCommit) {
+public record DecisionOption(
+        String name,
+        List<String> drills,
+        int members,
+        String timers,
+        String synchronousCommit,
+        String guarantee,
+        String drawback,
+        boolean mayLoseWrites) {
 
     public DecisionOption {
         drills = List.copyOf(drills);
     }
 
+    /** Creates an option that states neither a guarantee nor a drawback. */
+    public DecisionOption(String name, List<String> drills, int members, String timers, String synchronousCommit) {
+        this(name, drills, members, timers, synchronousCommit, "", "", false);
+    }
+
     DecisionOption measuredBy(String drill) {
-        return new DecisionOption(name, List.of(drill), members, timers, synchronousCommit);
+        return new DecisionOption(
+                name, List.of(drill), members, timers, synchronousCommit, guarantee, drawback, mayLoseWrites);
+    }
+
+    DecisionOption with(UnaryOperator<String> change) {
+        return new DecisionOption(
+                change.apply(name),
+                drills,
+                members,
+                timers,
+                synchronousCommit,
+                guarantee.isEmpty() ? "" : change.apply(guarantee),
+                drawback.isEmpty() ? "" : change.apply(drawback),
+                mayLoseWrites);
     }
 }

@@ -1,20 +1,47 @@
 package muster.engine.drill;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
  * A decision that an operator makes about a cluster, and for which drills measure the options.
  *
  * @param question the question in one sentence; {@code {site}} stands for the site's name
- * @param options the options, at least one; the first is proposed unless its figures are clearly worse
+ * @param options the options that drills measure, at least one
+ * @param tradeOff what the options trade against each other; empty if the drill does not say
+ * @param failures the drills that inject the same failure, so that their figures can be compared
+ * @param alternatives the options that no drill measures
  */
-public record DrillDecision(String question, List<DecisionOption> options) {
+public record DrillDecision(
+        String question,
+        List<DecisionOption> options,
+        String tradeOff,
+        List<Failure> failures,
+        List<DecisionOption> alternatives) {
 
     private static final String SITE = "{site}";
 
     public DrillDecision {
         options = List.copyOf(options);
+        failures = List.copyOf(failures);
+        alternatives = List.copyOf(alternatives);
+    }
+
+    /** Creates a decision with nothing but its options. */
+    public DrillDecision(String question, List<DecisionOption> options) {
+        this(question, options, "", List.of(), List.of());
+    }
+
+    /** A failure, and the drills that inject it. */
+    public record Failure(String name, List<String> drills) {}
+
+    /** Returns the name of the failure that a drill injects; empty if no other drill is known to inject the same. */
+    public Optional<String> failureOf(String drill) {
+        return failures.stream()
+                .filter(failure -> failure.drills().contains(drill))
+                .map(Failure::name)
+                .findFirst();
     }
 
     /** Returns the decision of a drill that names none: whether its cost is acceptable. */
@@ -35,20 +62,21 @@ public record DrillDecision(String question, List<DecisionOption> options) {
                 question,
                 options.stream()
                         .map(option -> option.drills().isEmpty() ? option.measuredBy(drill) : option)
-                        .toList());
+                        .toList(),
+                tradeOff,
+                failures,
+                alternatives);
     }
 
     /** Returns a copy in which each text is changed. */
     public DrillDecision with(UnaryOperator<String> change) {
         return new DrillDecision(
                 change.apply(question),
-                options.stream()
-                        .map(option -> new DecisionOption(
-                                change.apply(option.name()),
-                                option.drills(),
-                                option.members(),
-                                option.timers(),
-                                option.synchronousCommit()))
-                        .toList());
+                options.stream().map(option -> option.with(change)).toList(),
+                tradeOff.isEmpty() ? "" : change.apply(tradeOff),
+                failures.stream()
+                        .map(failure -> new Failure(change.apply(failure.name()), failure.drills()))
+                        .toList(),
+                alternatives.stream().map(option -> option.with(change)).toList());
     }
 }

@@ -3,16 +3,17 @@ package muster.pages.decision;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
+import muster.engine.drill.DrillDecision;
 import muster.engine.error.UserException;
 import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
-import muster.pages.markup.Markdown;
 
 /** Compares the records of a folder with the runs. Finds edited figures, missing runs, and decisions that later runs do not support. */
 public final class AdrCheck {
@@ -22,15 +23,22 @@ public final class AdrCheck {
     private final AdrFolder folder;
     private final List<JudgedRun> runs;
     private final Function<JudgedRun, DecidingRun> deciding;
+    private final Map<String, DrillDecision> named;
 
     /**
      * @param runs all runs with a report
      * @param deciding adds the decision that a run's drill bears on
+     * @param named the decisions that a record can name
      */
-    public AdrCheck(AdrFolder folder, List<JudgedRun> runs, Function<JudgedRun, DecidingRun> deciding) {
+    public AdrCheck(
+            AdrFolder folder,
+            List<JudgedRun> runs,
+            Function<JudgedRun, DecidingRun> deciding,
+            Map<String, DrillDecision> named) {
         this.folder = folder;
         this.runs = List.copyOf(runs);
         this.deciding = deciding;
+        this.named = named;
     }
 
     /**
@@ -89,28 +97,58 @@ public final class AdrCheck {
             return;
         }
         try {
-            DecisionBasis basis = DecisionBasis.of(cited.stream().map(deciding).toList());
-            Optional<DecisionOption> chosen = basis.options().stream()
-                    .filter(option -> record.title().equals(Markdown.escape(DecisionPage.title(option, basis.site()))))
-                    .findFirst();
-            if (chosen.isEmpty()) {
-                problems.add(problem(
-                        record,
-                        line(record.text(), "# "),
-                        "edited",
-                        "the title names no option that the runs measured",
-                        basis.command()));
-                return;
+            Optional<DecisionTerms> terms = DecisionTerms.in(record.generated());
+            Optional<DrillDecision> decision =
+                    terms.map(DecisionTerms::decision).map(named::get);
+            DecisionBasis basis = DecisionBasis.of(cited.stream()
+                    .map(run -> decision.map(one -> new DecidingRun(run, one)).orElseGet(() -> deciding.apply(run)))
+                    .toList());
+            if (terms.isPresent()) {
+                check(record, basis, terms.get(), problems);
+            } else {
+                checkEarlier(record, basis, problems);
             }
-            figures(
-                    record,
-                    new DecisionPage(basis, chosen.get(), folder.links()).text(),
-                    rewriteCommand(basis, chosen.get()),
-                    problems);
-            later(record, basis, chosen.get(), problems);
         } catch (UserException e) {
             problems.add(problem(record, 1, "broken", String.valueOf(e.getMessage()), e.suggestion()));
         }
+    }
+
+    private void check(AdrFile record, DecisionBasis basis, DecisionTerms terms, List<Problem> problems)
+            throws IOException {
+        DecisionPage page = new DecisionPage(basis, terms, folder.links());
+        figures(record, page.text(), terms.command(basis), problems);
+        if (page.chosen().isPresent()) {
+            later(record, basis, terms, page.chosen().get(), page.limits(), problems);
+        } else if (!record.status().equals("proposed")) {
+            problems.add(problem(
+                    record,
+                    line(record.text(), "status:"),
+                    "broken",
+                    "the record is %s, but chooses no option".formatted(record.status()),
+                    Suggestion.of("%s --use OPTION", terms.command(basis))));
+        }
+    }
+
+    private void checkEarlier(AdrFile record, DecisionBasis basis, List<Problem> problems) throws IOException {
+        EarlierRecord earlier = new EarlierRecord(record, basis);
+        Optional<DecisionOption> chosen = earlier.chosen();
+        if (chosen.isEmpty()) {
+            problems.add(problem(
+                    record,
+                    line(record.text(), "# "),
+                    "edited",
+                    "the title names no option that the runs measured",
+                    basis.command()));
+            return;
+        }
+        DecisionTerms terms = DecisionTerms.NONE.choosing(chosen.get().name());
+        List<DecisionLimit> limits = DecisionLimit.overall(basis, chosen.get());
+        record.generated()
+                .lines()
+                .forEach(text -> earlier.difference(text, limits)
+                        .ifPresent(difference -> problems.add(problem(
+                                record, line(record.text(), text), "edited", difference, terms.command(basis)))));
+        later(record, basis, terms, chosen.get(), limits, problems);
     }
 
     /** Compares each line of Muster's part with what the runs give. */
@@ -143,13 +181,19 @@ public final class AdrCheck {
         return "this line differs from the results of the runs; write your own text below the generated section";
     }
 
-    private void later(AdrFile record, DecisionBasis basis, DecisionOption chosen, List<Problem> problems)
+    private void later(
+            AdrFile record,
+            DecisionBasis basis,
+            DecisionTerms terms,
+            DecisionOption chosen,
+            List<DecisionLimit> limits,
+            List<Problem> problems)
             throws IOException {
         if (record.status().equals("proposed")) {
             return;
         }
         for (MeasuredOption measured : DecisionLimit.later(basis, chosen, runs)) {
-            Optional<String> exceeded = DecisionLimit.of(basis, chosen).stream()
+            Optional<String> exceeded = limits.stream()
                     .flatMap(limit -> limit.exceededBy(measured).stream())
                     .findFirst();
             if (exceeded.isPresent()) {
@@ -158,18 +202,11 @@ public final class AdrCheck {
                         line(record.text(), "status:"),
                         "challenged",
                         exceeded.get(),
-                        Suggestion.of("%s %s --supersedes %d", basis.command(), measured.run(), record.number())));
+                        Suggestion.of("%s %s --supersedes %d", terms.command(basis), measured.run(), record.number())));
                 record.writeStatus("challenged");
                 return;
             }
         }
-    }
-
-    /** Returns the command that writes the record from its runs again. */
-    private static Suggestion rewriteCommand(DecisionBasis basis, DecisionOption chosen) {
-        return chosen.equals(OptionChoice.byFigures(basis))
-                ? basis.command()
-                : Suggestion.of("%s --use %s", basis.command(), chosen.name());
     }
 
     private static Problem problem(AdrFile record, int line, String kind, String text, Suggestion next) {

@@ -86,6 +86,13 @@ public record AdrFile(EditedPage page) {
         return MarkedText.GENERATED.isIn(text());
     }
 
+    /** True if Muster wrote this record without a choice, so that the person still has to decide. */
+    public boolean isOpen() {
+        return DecisionTerms.in(generated())
+                .filter(terms -> terms.choice().isEmpty())
+                .isPresent();
+    }
+
     /** Returns the part that Muster wrote. */
     String generated() {
         return String.join("", MarkedText.GENERATED.in(text()).values());

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
-import muster.engine.drill.DecisionOption;
 import muster.engine.error.UserException;
 import muster.engine.report.JudgedRun;
 import muster.pages.error.PageError;
@@ -29,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public record AdrFolder(Path path, Path runs) {
 
     private static final String INDEX = "README.md";
+
+    private static final int LONGEST_NAME = 100;
 
     private static final String EMPTY_INDEX = "# Decision records\n\n<!-- index -->\n<!-- end of index -->\n";
 
@@ -53,24 +54,24 @@ public record AdrFolder(Path path, Path runs) {
     }
 
     /**
-     * Writes a record that decides for an option, and the index. Rewrites a record about the same question if it is proposed or cites the same
-     * runs, and keeps the text that a person added to it.
+     * Writes a record, and the index. Rewrites a record about the same question if it is proposed or cites the same
+     * runs, and keeps the text that a person added to it, with the terms that are not given again.
      *
-     * @param choice the name of the chosen option; null to choose by the figures
+     * @param terms what the person says; without a choice, the record decides nothing
      * @param supersedes the number of the record that the new one replaces; null if it replaces none
      * @return the file
      * @throws UserException a usage error if there is no such option or record, or if another record has already decided the question
      * @throws IOException if a file cannot be read or written
      */
-    public Path write(DecisionBasis basis, @Nullable String choice, @Nullable Integer supersedes) throws IOException {
-        DecisionOption chosen = choice == null ? OptionChoice.byFigures(basis) : OptionChoice.named(basis, choice);
-        DecisionPage page = new DecisionPage(basis, chosen, links());
+    public Path write(DecisionBasis basis, DecisionTerms terms, @Nullable Integer supersedes) throws IOException {
         List<AdrFile> records = records();
         Optional<AdrFile> replaced = supersedes == null ? Optional.empty() : Optional.of(find(records, supersedes));
         Optional<AdrFile> same = records.stream()
-                .filter(record -> record.isCurrent() && hasSameQuestion(record, basis))
+                .filter(record -> record.isCurrent() && hasSameQuestion(record, basis, terms))
                 .filter(record -> !replaced.equals(Optional.of(record)))
                 .findFirst();
+        DecisionPage page = new DecisionPage(
+                basis, same.map(record -> terms.or(termsOf(record, basis))).orElse(terms), links());
         boolean sameRuns = same.isPresent()
                 && same.get()
                         .runs()
@@ -80,7 +81,8 @@ public record AdrFolder(Path path, Path runs) {
                     PageError.ALREADY_DECIDED.with(
                             same.get().path().getFileName(), same.get().title()),
                     Suggestion.of(
-                            "%s --supersedes %d", basis.command(), same.get().number()));
+                            "%s --supersedes %d",
+                            terms.command(basis), same.get().number()));
         }
         replaced.ifPresent(record -> record.page().requireWritable());
         Files.createDirectories(path);
@@ -144,8 +146,18 @@ public record AdrFolder(Path path, Path runs) {
                         page.text());
     }
 
-    private static boolean hasSameQuestion(AdrFile record, DecisionBasis basis) {
-        String question = Markdown.escape(basis.decision().question(basis.site()));
+    /** An earlier version chose an option by itself. That choice counts as the person's once the record is no longer only proposed. */
+    private static DecisionTerms termsOf(AdrFile record, DecisionBasis basis) {
+        return DecisionTerms.in(record.generated())
+                .or(() -> new EarlierRecord(record, basis)
+                        .chosen()
+                        .filter(_ -> !record.status().equals("proposed"))
+                        .map(option -> DecisionTerms.NONE.choosing(option.name())))
+                .orElse(DecisionTerms.NONE);
+    }
+
+    private static boolean hasSameQuestion(AdrFile record, DecisionBasis basis, DecisionTerms terms) {
+        String question = Markdown.escape(basis.decision().question(terms.subject(basis)));
         return record.generated().lines().anyMatch(question::equals);
     }
 
@@ -164,6 +176,7 @@ public record AdrFolder(Path path, Path runs) {
                 .orElse(0);
         String words =
                 title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        return path.resolve("%04d-%s.md".formatted(last + 1, words));
+        String name = words.isEmpty() ? "decision" : words.substring(0, Math.min(words.length(), LONGEST_NAME));
+        return path.resolve("%04d-%s.md".formatted(last + 1, name));
     }
 }

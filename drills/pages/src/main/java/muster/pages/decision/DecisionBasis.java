@@ -11,6 +11,7 @@ import muster.engine.drill.DrillDecision;
 import muster.engine.error.UserException;
 import muster.engine.history.RunFacts;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.RunFigures;
 import muster.pages.error.PageError;
 
 /**
@@ -25,8 +26,6 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
 
     private static final String LAB = "lab";
 
-    static final int LAST_DECIDED_EXIT = 1;
-
     /**
      * A run with the decision that its drill bears on.
      *
@@ -39,6 +38,11 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
             return judged.run();
         }
 
+        /** A complete run can have undecided figures; the record shows these as bounds, and compares none of them. */
+        private boolean complete() {
+            return new RunFigures(judged.findings()).complete();
+        }
+
         private RunFacts facts() {
             return judged.findings().facts();
         }
@@ -48,7 +52,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
      * Finds the decision that runs have in common.
      *
      * @param runs at least one run, in any order
-     * @throws UserException a usage error if a run is undecided, if the runs do not measure one decision, or if they measure only one option
+     * @throws UserException a usage error if a run is incomplete, if the runs do not measure one decision, or if they measure only one option
      */
     public static DecisionBasis of(List<DecidingRun> runs) {
         return of(runs, List::of);
@@ -60,7 +64,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
      * @param past all runs, newest first; if one of them measured a missing option, the error suggests it
      */
     public static DecisionBasis of(List<DecidingRun> runs, Supplier<List<DecidingRun>> past) {
-        runs.forEach(DecisionBasis::requireDecided);
+        runs.forEach(DecisionBasis::requireComplete);
         DrillDecision decision = runs.stream()
                 .map(DecidingRun::decision)
                 .filter(candidate -> runs.stream()
@@ -75,7 +79,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
         UserException oneOption =
                 oneOption(decision, basis.options().getFirst(), runs.getFirst().facts());
         throw past.get().stream()
-                .filter(run -> run.judged().findings().exit() <= LAST_DECIDED_EXIT)
+                .filter(run -> run.complete())
                 .filter(run ->
                         run.facts().site().equals(LAB) || run.facts().site().equals(basis.site))
                 .map(run -> of(
@@ -121,8 +125,32 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
         return measured.stream().filter(each -> each.option().equals(option)).toList();
     }
 
-    private static void requireDecided(DecidingRun run) {
-        if (run.judged().findings().exit() > LAST_DECIDED_EXIT) {
+    /** Returns the measurements of one option under one failure, oldest first. */
+    List<MeasuredOption> of(DecisionOption option, String failure) {
+        return of(option).stream()
+                .filter(each -> each.failure().equals(failure))
+                .toList();
+    }
+
+    /** Returns the names of the measured failures: those that the decision names first, in its order. */
+    List<String> failures() {
+        List<String> all = measured.stream().map(MeasuredOption::failure).toList();
+        return Stream.concat(
+                        decision.failures().stream()
+                                .map(DrillDecision.Failure::name)
+                                .filter(all::contains),
+                        all.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the number of a run in brackets, as the target of a link in Markdown. */
+    String link(String run) {
+        return "[%d]".formatted(1 + runs.stream().map(JudgedRun::run).toList().indexOf(run));
+    }
+
+    private static void requireComplete(DecidingRun run) {
+        if (!run.complete()) {
             throw UserException.usage(
                     PageError.RUN_UNDECIDED.with(run.name()),
                     Suggestion.of("muster run %s", run.facts().drill()));

@@ -1,34 +1,44 @@
 package muster.pages.decision;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
+import muster.engine.error.UserException;
+import muster.engine.history.RunFacts;
+import muster.engine.history.Terminology;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.RunFigures;
 import muster.pages.decision.OptionFigure.Kind;
-import muster.pages.decision.RunOptions.OptionCommand;
+import muster.pages.markup.Markdown;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 
-/** Writes the part of a decision record that comes from runs. The same runs and choice give the same text. */
+/**
+ * Writes the part of a decision record that comes from the decision and its runs. It never chooses an option: the terms do. The same runs and
+ * terms give the same text.
+ */
 final class DecisionPage {
 
     private static final Template TEMPLATE = Template.markdown("decision.md.mustache");
 
     private final DecisionBasis basis;
-    private final DecisionOption chosen;
+    private final DecisionTerms terms;
+    private final Optional<DecisionOption> chosen;
     private final Path runs;
 
     /**
-     * @param chosen the option that the record decides for
      * @param runs the path from the record to the folder of all runs
+     * @throws UserException a usage error if the terms choose an option that does not exist
      */
-    DecisionPage(DecisionBasis basis, DecisionOption chosen, Path runs) {
+    DecisionPage(DecisionBasis basis, DecisionTerms terms, Path runs) {
         this.basis = basis;
-        this.chosen = chosen;
+        this.terms = terms;
+        this.chosen = terms.requireChoiceIn(basis.decision());
         this.runs = runs;
     }
 
@@ -36,129 +46,179 @@ final class DecisionPage {
     private record Page(
             String title,
             String question,
+            String measuredOn,
+            String tradeOff,
+            List<OptionSection> options,
+            List<Table> tables,
+            String moreRuns,
+            List<DecisionOption> chosen,
+            List<String> rejected,
+            List<Limit> limits,
             List<RunLine> runs,
-            List<Driver> drivers,
-            List<OptionRow> rows,
-            List<OptionCommand> others,
-            String chosen,
-            List<Consequence> consequences,
-            List<Limit> limits) {}
+            String terms) {}
+
+    /** One option. Its evidence is Markdown, with one line for each failure; without any, there may be a command that measures it. */
+    private record OptionSection(
+            String name, String guarantee, String drawback, List<String> evidence, String command) {}
+
+    /** The contents of an {@link EvidenceTable}. */
+    private record Table(
+            String title,
+            List<String> failures,
+            List<EvidenceTable.OptionCells> rows,
+            List<EvidenceTable.Result> results) {}
 
     /** A run that the decision is based on. */
     private record RunLine(String run, String link, String report, String sentence) {}
 
-    /** One figure of one option, with the link to the report that has it. */
-    private record CitedFigure(String option, String text, String link) {}
+    /** The limits of the decision under one failure. */
+    private record Limit(String failure, String text) {}
 
-    /** One figure in which the options differ. */
-    private record Driver(String title, CitedFigure best, CitedFigure worst) {}
-
-    /** What the choice costs or saves. */
-    private record Consequence(String verdict, String title, CitedFigure figure, List<CitedFigure> better) {}
-
-    /** One limit of the decision. */
-    private record Limit(String title, String text) {}
-
-    /** Returns the title of a record that decides for an option. */
-    static String title(DecisionOption option, String site) {
-        return "Use %s for %s".formatted(option.name(), site);
+    /** Returns the title of a record that decides for an option and has no title of its own. */
+    static String title(DecisionOption option, String subject) {
+        return "Use %s for %s".formatted(option.name(), subject);
     }
 
     String title() {
-        return title(chosen, basis.site());
+        return terms.title().isEmpty()
+                ? chosen.map(option -> title(option, terms.subject(basis))).orElseGet(this::question)
+                : terms.title();
+    }
+
+    /** Returns the chosen option; empty if the person has not decided. */
+    Optional<DecisionOption> chosen() {
+        return chosen;
+    }
+
+    /** Returns the limits that later runs must keep. An option that may lose writes has none for them: its drawback accepts that loss. */
+    List<DecisionLimit> limits() {
+        return chosen.stream()
+                .flatMap(option -> DecisionLimit.of(basis, option).stream()
+                        .filter(limit -> limit.kind() != Kind.MISSING_WRITES || !option.mayLoseWrites()))
+                .toList();
     }
 
     /** Returns the text for the part between the markers. */
     String text() {
+        List<EvidenceTable> tables = Stream.of(Kind.values())
+                .map(kind -> new EvidenceTable(basis, kind))
+                .filter(table -> !table.failures().isEmpty())
+                .toList();
         return TEMPLATE.fill(
                 new Page(
                         title(),
-                        basis.decision().question(basis.site()),
-                        basis.runs().stream().map(this::line).toList(),
-                        drivers(),
-                        basis.measured().stream()
-                                .map(measured -> OptionRow.of(measured, link(measured.run())))
+                        question(),
+                        measuredOn(),
+                        basis.decision().tradeOff(),
+                        terms.options(basis.decision()).stream()
+                                .map(option -> section(option, tables))
                                 .toList(),
-                        others(),
-                        chosen.name(),
-                        consequences(),
-                        DecisionLimit.of(basis, chosen).stream()
-                                .map(limit -> new Limit(limit.kind().title(), limit.text()))
-                                .toList()),
+                        tables.stream()
+                                .map(table -> new Table(table.title(), table.failures(), table.rows(), table.results()))
+                                .toList(),
+                        tables.stream().anyMatch(EvidenceTable::lacksRuns) ? moreRuns() : "",
+                        chosen.stream().toList(),
+                        terms.options(basis.decision()).stream()
+                                .filter(option -> !option.drawback().isEmpty() && !chosen.equals(Optional.of(option)))
+                                .map(DecisionOption::name)
+                                .toList(),
+                        limitLines(),
+                        basis.runs().stream().map(this::line).toList(),
+                        terms.comment()),
                 Map.of());
+    }
+
+    private String question() {
+        return basis.decision().question(terms.subject(basis));
+    }
+
+    private String measuredOn() {
+        List<RunFacts> facts =
+                basis.runs().stream().map(run -> run.findings().facts()).toList();
+        String caveats = facts.stream()
+                .flatMap(run -> Stream.ofNullable(run.latencyCaveat()))
+                .distinct()
+                .map(" The latencies are not those of real servers: %s."::formatted)
+                .collect(Collectors.joining());
+        return "The figures were measured on %s.%s"
+                .formatted(
+                        facts.stream()
+                                .map(run -> "%s (%s %s)"
+                                        .formatted(
+                                                run.site().equals("lab") ? "Muster's lab" : run.site(),
+                                                Terminology.product(run.store()),
+                                                run.storeVersion()))
+                                .distinct()
+                                .collect(Collectors.joining(" and ")),
+                        caveats);
+    }
+
+    private OptionSection section(DecisionOption option, List<EvidenceTable> tables) {
+        List<String> evidence = basis.failures().stream()
+                .filter(failure -> !basis.of(option, failure).isEmpty())
+                .map(failure -> tables.stream()
+                        .flatMap(table -> table.cell(option, failure).stream()
+                                .map(cell -> table.kind().title() + " " + cell))
+                        .collect(Collectors.joining("; ", Markdown.escape(failure) + ": ", ".")))
+                .toList();
+        String drill = basis.runs().getLast().findings().facts().drill();
+        return new OptionSection(
+                option.name(),
+                option.guarantee(),
+                option.drawback(),
+                evidence,
+                option.drills().isEmpty()
+                        ? ""
+                        : MeasuredOption.command(option, drill, basis.site()).text());
+    }
+
+    /** Returns the command that makes the runs that a comparison needs; empty if they need several labs, or a site. */
+    private String moreRuns() {
+        if (!basis.site().equals("lab") || !basis.options().stream().allMatch(MeasuredOption::inUsualLab)) {
+            return "";
+        }
+        Suggestion command = Suggestion.of("muster adr");
+        if (terms.decision().isEmpty()) {
+            for (String drill : basis.runs().stream()
+                    .map(run -> run.findings().facts().drill())
+                    .distinct()
+                    .toList()) {
+                command = Suggestion.of("%s %s", command, drill);
+            }
+        } else {
+            command = Suggestion.of("%s --decision %s", command, terms.decision());
+        }
+        if (!terms.subject().isEmpty()) {
+            command = Suggestion.of("%s --for %s", command, terms.subject());
+        }
+        return Markdown.fence(
+                "sh",
+                Suggestion.of("%s --repeat %d", command, OptionRanking.NEEDED).text());
+    }
+
+    private List<Limit> limitLines() {
+        List<DecisionLimit> limits = limits();
+        return limits.stream()
+                .map(DecisionLimit::failure)
+                .distinct()
+                .map(failure -> new Limit(
+                        failure,
+                        limits.stream()
+                                .filter(limit -> limit.failure().equals(failure))
+                                .map(limit ->
+                                        "%s at most %s".formatted(limit.kind().title(), limit.text()))
+                                .collect(Collectors.joining("; "))))
+                .toList();
     }
 
     private RunLine line(JudgedRun run) {
         return new RunLine(
                 run.run(),
-                link(run.run()),
+                basis.link(run.run()),
                 PageFile.href("%s/%s/report.html".formatted(runs, run.run())),
-                run.findings().sentence());
-    }
-
-    /** Returns the number of a run in brackets. The path of its report is at the end of the text. */
-    private String link(String run) {
-        return "[%d]"
-                .formatted(
-                        1 + basis.runs().stream().map(JudgedRun::run).toList().indexOf(run));
-    }
-
-    private List<Driver> drivers() {
-        List<Driver> drivers = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            List<DecisionOption> ranked = basis.options().stream()
-                    .filter(option -> OptionChoice.worst(basis, option, kind).isPresent())
-                    .sorted(Comparator.comparingLong(option -> OptionChoice.worst(basis, option, kind)
-                            .orElseThrow()
-                            .most()))
-                    .toList();
-            if (!ranked.isEmpty()) {
-                CitedFigure best = worst(ranked.getFirst(), kind).orElseThrow();
-                CitedFigure worst = worst(ranked.getLast(), kind).orElseThrow();
-                if (!best.text().equals(worst.text())) {
-                    drivers.add(new Driver(kind.title(), best, worst));
-                }
-            }
-        }
-        return drivers;
-    }
-
-    private List<Consequence> consequences() {
-        List<Consequence> consequences = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            Optional<OptionFigure> own = OptionChoice.worst(basis, chosen, kind);
-            if (own.isEmpty()) {
-                continue;
-            }
-            List<CitedFigure> better = basis.options().stream()
-                    .filter(option -> OptionChoice.worst(basis, option, kind)
-                            .filter(other ->
-                                    OptionChoice.isClearlyWorse(kind, own.get().most(), other.most()))
-                            .isPresent())
-                    .flatMap(option -> worst(option, kind).stream())
-                    .toList();
-            consequences.add(new Consequence(
-                    better.isEmpty() ? "Good" : "Bad",
-                    kind.title(),
-                    worst(chosen, kind).orElseThrow(),
-                    better));
-        }
-        return consequences;
-    }
-
-    private Optional<CitedFigure> worst(DecisionOption option, Kind kind) {
-        return OptionChoice.worstRun(basis, option, kind)
-                .map(measured -> new CitedFigure(
-                        option.name(), measured.figure(kind).orElseThrow().text(), link(measured.run())));
-    }
-
-    private List<OptionCommand> others() {
-        String drill = basis.runs().getLast().findings().facts().drill();
-        return basis.decision().options().stream()
-                .filter(option -> !basis.options().contains(option))
-                .map(option -> new OptionCommand(
-                        option.name(),
-                        MeasuredOption.command(option, drill, basis.site()).text()))
-                .toList();
+                run.findings().rounds().isEmpty()
+                        ? new RunFigures(run.findings()).sentence()
+                        : "%d failovers under different settings; each option has the figures of its own."
+                                .formatted(run.findings().rounds().size()));
     }
 }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
+import muster.engine.history.Prediction;
 import muster.engine.history.RunFacts;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
@@ -20,9 +21,18 @@ import muster.engine.report.RunFigures;
  *
  * @param option the option
  * @param run the run's name
+ * @param failure the name of the failure; only runs of one failure are compared
  * @param figures the measured figures
+ * @param promoted true if the run promoted a standby
+ * @param outageNote what the write outage includes or leaves out, to follow the figure; empty if it needs no note
  */
-record MeasuredOption(DecisionOption option, String run, List<OptionFigure> figures) {
+record MeasuredOption(
+        DecisionOption option,
+        String run,
+        String failure,
+        List<OptionFigure> figures,
+        boolean promoted,
+        String outageNote) {
 
     /** The election timeout in milliseconds that identifies a profile of timers. */
     private static final Map<String, Long> ELECTION = Map.of("stock", 1_000L, "k3s", 5_000L);
@@ -37,13 +47,37 @@ record MeasuredOption(DecisionOption option, String run, List<OptionFigure> figu
     /** Returns the options of a decision that a run measured, in the decision's order. */
     static List<MeasuredOption> of(DrillDecision decision, JudgedRun judged) {
         List<MeasuredOption> measured = new ArrayList<>();
+        Findings findings = judged.findings();
+        String failure = decision.failureOf(findings.facts().drill())
+                .orElse(findings.facts().title());
+        boolean promoted = !findings.rounds().isEmpty()
+                || new RunFigures(findings).untilPromotion().isPresent();
         for (DecisionOption option : decision.options()) {
             if (fits(option, judged.findings().facts())) {
                 figures(option, judged.findings())
-                        .ifPresent(figures -> measured.add(new MeasuredOption(option, judged.run(), figures)));
+                        .ifPresent(figures -> measured.add(new MeasuredOption(
+                                option, judged.run(), failure, figures, promoted, outageNote(option, findings))));
             }
         }
         return measured;
+    }
+
+    private static String outageNote(DecisionOption option, Findings findings) {
+        if (!option.synchronousCommit().isEmpty() && !findings.rounds().isEmpty()) {
+            return " from the promotion on";
+        }
+        Prediction prediction = findings.facts().prediction();
+        if (prediction instanceof Prediction.UntilRecovery) {
+            return ", for as long as the drill held the failure";
+        }
+        return prediction instanceof Prediction.Promotion ? ", with the drill's wait before the promotion" : "";
+    }
+
+    /** True if a lab with the usual servers and timers can measure an option. */
+    static boolean inUsualLab(DecisionOption option) {
+        return option.members() == 0
+                && option.timers().isEmpty()
+                && option.drills().stream().anyMatch(drill -> !CLUSTERS_ONLY.contains(drill.split("-", 2)[0]));
     }
 
     private static boolean fits(DecisionOption option, RunFacts facts) {
@@ -59,6 +93,13 @@ record MeasuredOption(DecisionOption option, String run, List<OptionFigure> figu
     private static Optional<List<OptionFigure>> figures(DecisionOption option, Findings findings) {
         if (option.synchronousCommit().isEmpty()) {
             return Optional.of(OptionFigure.of(new RunFigures(findings)));
+        }
+        if (findings.rounds().isEmpty() && option.drills().size() > 1) {
+            // The setting selects a promotion in another of the option's drills. The latency of this run is not that of
+            // the setting.
+            return Optional.of(OptionFigure.of(new RunFigures(findings)).stream()
+                    .filter(figure -> figure.kind() != OptionFigure.Kind.WRITE_LATENCY)
+                    .toList());
         }
         Pattern setting = Pattern.compile("synchronous_commit is %s\\b".formatted(option.synchronousCommit()));
         return findings.rounds().stream()

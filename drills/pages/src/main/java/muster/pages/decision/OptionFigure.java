@@ -59,14 +59,6 @@ record OptionFigure(Kind kind, Figure figure) {
         return figures;
     }
 
-    long least() {
-        return figure.least();
-    }
-
-    long most() {
-        return figure.upper();
-    }
-
     String text() {
         return figure.text();
     }

@@ -1,6 +1,7 @@
 package muster.pages.decision;
 
 import java.util.List;
+import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
 import muster.engine.history.RunFacts;
@@ -11,10 +12,12 @@ import muster.engine.report.JudgedRun;
  * The decision that one run supports, for the draft in the run's folder.
  *
  * @param question the question that an operator decides
+ * @param stated the options that state a guarantee or a drawback
  * @param rows the options that the run measured
  * @param others the options that it did not measure
  */
-public record RunOptions(String question, List<OptionRow> rows, List<OptionCommand> others) {
+public record RunOptions(
+        String question, List<DecisionOption> stated, List<OptionRow> rows, List<OptionCommand> others) {
 
     /**
      * An option, and how to measure it.
@@ -30,6 +33,9 @@ public record RunOptions(String question, List<OptionRow> rows, List<OptionComma
         List<MeasuredOption> measured = MeasuredOption.of(decision, new JudgedRun(facts.run(), findings));
         return new RunOptions(
                 decision.question(facts.site()),
+                decision.options().stream()
+                        .filter(option -> !(option.guarantee() + option.drawback()).isEmpty())
+                        .toList(),
                 OptionRow.of(measured, "(report.html)"),
                 decision.options().stream()
                         .filter(option -> measured.stream()

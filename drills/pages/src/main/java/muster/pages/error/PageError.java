@@ -16,7 +16,7 @@ public enum PageError implements ErrorTemplate {
     RUNS_OF_DIFFERENT_DECISIONS("these runs do not measure the options of one decision: {drills}"),
     RUNS_OF_TWO_SITES("these runs are about two sites: {sites}"),
     STRAY_MARKER("{file}:{line}: this marker has no partner, or is one too many, so the page was not written"),
-    UNKNOWN_OPTION("no measured option is called \"{option}\". Measured: {options}"),
+    UNKNOWN_OPTION("no option is called \"{option}\". Options: {options}"),
     UNKNOWN_RECORD("there is no record {number} in {folder}");
 
     private final String text;

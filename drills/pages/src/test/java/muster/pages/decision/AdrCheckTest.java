@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import muster.engine.report.JudgedRun;
 import muster.pages.decision.AdrCheck.Problem;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ class AdrCheckTest {
         folder = new AdrFolder(state.resolve("adr"), state.resolve("runs"));
         stock = TimerRuns.on("2026-12-01");
         slow = TimerRuns.slow("2026-12-02");
-        file = folder.write(TimerRuns.basis(stock, slow), null, null);
+        file = folder.write(TimerRuns.basis(stock, slow), TimerRuns.FIRST, null);
         replace("status: proposed", "status: accepted");
     }
 
@@ -37,7 +38,7 @@ class AdrCheckTest {
     }
 
     private List<Problem> check(JudgedRun... runs) throws IOException {
-        return new AdrCheck(folder, List.of(runs), TimerRuns::deciding).run();
+        return new AdrCheck(folder, List.of(runs), TimerRuns::deciding, Map.of()).run();
     }
 
     @Test
@@ -57,17 +58,18 @@ class AdrCheckTest {
             assertThat(problem.kind()).isEqualTo("edited");
             assertThat(problem.text()).containsPattern("says (7|0\\.24 s .*), but the run measured (0|1\\.24 s .*)");
             assertThat(lines.get(problem.line() - 1)).containsAnyOf("[7]", "[0.24 s");
-            assertThat(problem.next()).isEqualTo("muster adr %s %s".formatted(stock.run(), slow.run()));
+            assertThat(problem.next())
+                    .isEqualTo("muster adr %s %s --use 'a timeout of 1 s'".formatted(stock.run(), slow.run()));
         });
 
-        folder.write(TimerRuns.basis(stock, slow), null, null);
+        folder.write(TimerRuns.basis(stock, slow), TimerRuns.FIRST, null);
         assertThat(check(slow, stock)).isEmpty();
         assertThat(file).content().contains("status: accepted");
     }
 
     @Test
     void editedLimit_isFound() throws IOException {
-        replace("write outage: at most 4.10 s", "write outage: at most 9.10 s");
+        replace("write outage at most 4.10 s", "write outage at most 9.10 s");
         assertThat(check(slow, stock)).extracting(Problem::kind).containsExactly("edited");
     }
 
@@ -82,6 +84,42 @@ class AdrCheckTest {
         replace("status: acepted", "status: accepted");
         replace("<!-- muster: end -->", "");
         assertThat(check(slow, stock)).extracting(Problem::kind).containsExactly("broken");
+    }
+
+    @Test
+    void acceptedRecordWithoutAChoice_isFound() throws IOException {
+        Files.delete(file);
+        file = folder.write(TimerRuns.basis(stock, slow), DecisionTerms.NONE, null);
+        assertThat(check(slow, stock)).isEmpty();
+
+        replace("status: proposed", "status: accepted");
+
+        assertThat(check(slow, stock))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.next()).endsWith("--use OPTION"));
+    }
+
+    @Test
+    void recordOfAnEarlierVersion_isCheckedAndKeepsItsChoice() throws IOException {
+        String earlier = Files.readString(TimerRuns.RECORDED.resolve("earlier-record.md"))
+                .replace("an election timeout", "a timeout")
+                .replace("2026-12-20T05", "2026-12-01T05")
+                .replace("2026-12-20T15", "2026-12-02T15")
+                .replace("status: proposed", "status: accepted");
+        Files.writeString(file, earlier);
+        assertThat(check(slow, stock)).isEmpty();
+
+        replace("| [67 ms]", "| [17 ms]");
+        replace("at most 4.10 s", "at most 9.10 s");
+        assertThat(check(slow, stock)).extracting(Problem::kind).containsExactly("edited", "edited");
+
+        Files.writeString(file, earlier);
+        assertThat(check(TimerRuns.longOutage("2026-12-05"), slow, stock))
+                .extracting(Problem::kind)
+                .containsExactly("challenged");
+
+        folder.write(TimerRuns.basis(stock, slow), DecisionTerms.NONE, null);
+        assertThat(file).content().contains("Chosen option: **a timeout of 1 s**", "**Drawback:**");
     }
 
     @Test

@@ -17,11 +17,22 @@ final class TimerRuns {
     static final DrillDecision DECISION = new DrillDecision(
                     "Which election timeout for {site}?",
                     List.of(
-                            new DecisionOption("a timeout of 1 s", List.of(), 0, "stock", ""),
+                            new DecisionOption(
+                                    "a timeout of 1 s",
+                                    List.of(),
+                                    0,
+                                    "stock",
+                                    "",
+                                    "Elects soon.",
+                                    "Elects often.",
+                                    false),
                             new DecisionOption("a timeout of 5 s", List.of(), 0, "k3s", "")))
             .measuredBy("etcd-leader-kill");
 
-    private static final Path RECORDED = Path.of("src", "test", "resources", "muster", "pages", "decision");
+    /** The choice of the first option. */
+    static final DecisionTerms FIRST = DecisionTerms.NONE.choosing("a timeout of 1 s");
+
+    static final Path RECORDED = Path.of("src", "test", "resources", "muster", "pages", "decision");
 
     private TimerRuns() {}
 

@@ -1,14 +1,14 @@
 package muster.study.comparison;
 
-import java.util.Optional;
-import muster.pages.markup.EditedPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import muster.engine.json.Json;
 import muster.pages.MarkdownPage;
+import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;

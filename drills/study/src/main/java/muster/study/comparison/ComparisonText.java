@@ -29,8 +29,8 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
                         String.join("\n\n", raft(), asynchronous(), synchronous(), pacelc())),
                 new Answer(
                         "When to pick which?",
-                        "Pick etcd for a few gigabytes that must never exist in two versions: configuration, locks, leases. It needs three servers."
- + " Pick PostgreSQL for data"
+                        "Pick etcd for a few gigabytes that must never exist in two versions: configuration, locks, leases. It needs three servers, close to each other."
+                                + " Pick PostgreSQL for data"
                                 + " that you query and join. Two servers suffice: asynchronous if losing the last commits costs less than stopping,"
                                 + " synchronous if it costs more. RPO 0 with a short RTO also needs automatic failover and a"
                                 + " witness against split brain, such as Patroni with etcd."));

@@ -44,7 +44,8 @@ public record HealthyState(
             long medianNanos,
             long p99Nanos,
             Figure median,
-            @Nullable String caveat, boolean busy) {}
+            @Nullable String caveat,
+            boolean busy) {}
 
     /**
      * The acknowledged writes per second of clients in a closed loop.
@@ -83,7 +84,7 @@ public record HealthyState(
                             writes.p99Nanos(),
                             median,
                             newest.findings().facts().latencyCaveat(),
- newest.findings().instrument().p99StallNanos() > BUSY_STALL_NANOS);
+                            newest.findings().instrument().p99StallNanos() > BUSY_STALL_NANOS);
                 })
                 .orElse(null);
     }

@@ -1,9 +1,8 @@
 package muster.study.comparison;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static muster.engine.error.ExpectedError.error;
-import muster.pages.error.PageError;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import muster.engine.report.JudgedRun;
 import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.SampleEvidence;
 import muster.pages.Dom;
+import muster.pages.error.PageError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
