@@ -16,7 +16,7 @@ import muster.engine.history.StateFolder;
 import muster.engine.report.Findings;
 import muster.study.comparison.StoreComparison;
 import muster.study.exam.EssayFile;
-import muster.study.exam.Exercise;
+import muster.study.exam.Essays;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +93,7 @@ class UndecidedRunTest {
 
         StoreComparison comparison = StoreComparison.of("postgres", "etcd", ReportFile.all(new StateFolder(state)));
         assertThat(comparison.rounds().getFirst().right().gap()).isNull();
-        EssayFile.create(state.resolve("essay.md"), Exercise.essays().getFirst(), comparison);
+        EssayFile.create(state.resolve("essay.md"), Essays.EXACTLY_ONCE, ReportFile.all(new StateFolder(state)));
         assertBound(Files.readString(state.resolve("essay.md")));
     }
 

@@ -24,7 +24,7 @@ public enum StudyItem {
             "Runbooks: PostgreSQL failover, etcd member down",
             2,
             "muster runbook postgres-failover --out notes"),
-    DECISION(Part.PHASE, "One accepted decision record", 1, "muster adr postgres-durability"),
+    DECISION(Part.PHASE, "One accepted decision record", 1, "muster adr --decision postgres-replication --run"),
     LOG(Part.PHASE, "Eight weekly logs with your own text", 8, "muster log"),
     EXIT_TEST(Part.PHASE, "Pass the exit test: build, articulate, whiteboard", 3, "muster exam"),
     PULL_REQUEST(Part.PHASE, "Land a pull request in an open-source project"),
