@@ -103,7 +103,9 @@ class UndecidedRunTest {
         store(earlierVersion);
 
         assertBound(muster("history").out());
-        assertBound(Files.readString(state.resolve("history.html")));
+        String page = Files.readString(state.resolve("history.html"));
+        assertBound(page);
+        assertBound(page.substring(page.lastIndexOf("<table")));
         assertThat(muster("history", "-o", "json").out()).contains("\"undecided\" : \"it lasted between");
         muster("log", "--week", "2026-W52", "--out", state.toString());
         String log = Files.readString(state.resolve("2026-W52.md"));

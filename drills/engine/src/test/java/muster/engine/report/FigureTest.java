@@ -24,6 +24,7 @@ class FigureTest {
     void wideInterval_isNeverItsMiddle() {
         assertThat(millis(0, 4_600).value()).isEmpty();
         assertThat(millis(0, 4_600).brief()).isEqualTo("at most 4.60 s");
+        assertThat(millis(240, 4_690).text()).isEqualTo("240 ms to 4.69 s");
         assertThat(millis(1_000, 2_000).brief()).isEqualTo("1.00 s to 2.00 s");
     }
 

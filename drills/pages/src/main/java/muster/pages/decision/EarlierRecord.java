@@ -3,7 +3,9 @@ package muster.pages.decision;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import muster.engine.check.Quantities;
 import muster.engine.drill.DecisionOption;
+import muster.engine.report.Figure;
 import muster.pages.markup.Markdown;
 
 /**
@@ -46,6 +48,13 @@ record EarlierRecord(AdrFile file, DecisionBasis basis) {
                         .filter(measured -> basis.link(measured.run()).equals(link))
                         .anyMatch(measured -> measured.run().equals(text)
                                 || measured.figures().stream()
-                                        .anyMatch(figure -> figure.text().equals(text)));
+                                        .anyMatch(figure -> earlierText(figure).equals(text)));
+    }
+
+    private static String earlierText(OptionFigure cited) {
+        Figure figure = cited.figure();
+        return figure.least() == figure.upper()
+                ? cited.kind().text(figure.least())
+                : Quantities.between(figure.least(), figure.upper());
     }
 }

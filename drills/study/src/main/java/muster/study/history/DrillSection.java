@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.json.StoredNames;
@@ -182,7 +183,10 @@ record DrillSection(
             cells.add(verdict(run));
             for (Indicator indicator : indicators) {
                 String note = budget == null || indicator != Indicator.WRITE_OUTAGE ? "" : spent(budget, run);
-                cells.add(value(run, indicator).withNote(note));
+                Entry value = value(run, indicator);
+                cells.add(value.withNote(Stream.of(value.note(), note)
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("; "))));
             }
             cells.add(Entry.links(run.files().stream()
                     .map(file -> Entry.link(
