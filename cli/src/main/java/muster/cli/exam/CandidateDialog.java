@@ -1,7 +1,9 @@
 package muster.cli.exam;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -14,10 +16,12 @@ import muster.cli.run.AttendedRun;
 import muster.cli.run.LiveRun;
 import muster.cli.screen.ExamScreen;
 import muster.cli.screen.LiveLine;
+import muster.engine.history.Evidence;
 import muster.engine.history.Terminology;
 import muster.engine.run.ClusterHealth;
 import muster.study.exam.ExamTask;
 import muster.study.exam.ExamView;
+import muster.study.exam.Grade;
 import muster.study.exam.Grader;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +54,7 @@ final class CandidateDialog implements AttendedRun.Activity {
         LiveRun run = Objects.requireNonNull(observed);
         Terminal terminal = context.terminal();
         terminal.err().print(tasks.apply(screen));
-        TaskWatcher watcher =
-                new TaskWatcher(run, () -> Grader.gradeSoFar(run.evidence(), run.logs()), screen, line::println);
+        TaskWatcher watcher = new TaskWatcher(run, () -> gradeSoFar(run), screen, line::println);
         if (!strict) {
             Thread.ofPlatform().daemon().name("task-watcher").start(watcher::watch);
         }
@@ -100,6 +103,11 @@ final class CandidateDialog implements AttendedRun.Activity {
         }
         // Without a terminal, only a signal or the end of the time hands in.
         new CountDownLatch(1).await();
+    }
+
+    private static List<Grade> gradeSoFar(LiveRun run) throws IOException, InterruptedException {
+        Evidence evidence = run.evidence();
+        return Grader.gradeSoFar(evidence, run.logs(Grader.logsNeeded(evidence)));
     }
 
     private static Optional<String> missingMember(LiveRun run) {

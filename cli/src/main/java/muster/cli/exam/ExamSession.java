@@ -67,12 +67,11 @@ public final class ExamSession {
         // The time that grading takes is not the candidate's.
         Evidence evidence = observed.evidence();
         Instant ended = evidence.wallTime(
-                        Math.min(evidence.stepsEndNanos(), observed.findings().endNanos()))
-                .truncatedTo(ChronoUnit.SECONDS);
+                Math.min(evidence.stepsEndNanos(), observed.findings().endNanos()));
         boolean passed = grades.stream().allMatch(Grade::passed);
         ExamRecord exam = new ExamRecord(
                 ExamRecord.SCHEMA,
-                ended,
+                ended.truncatedTo(ChronoUnit.SECONDS),
                 incomplete.isPresent() ? observed.findings().exit() : passed ? 0 : FAILED,
                 grades,
                 Duration.ofSeconds(

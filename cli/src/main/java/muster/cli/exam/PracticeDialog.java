@@ -11,6 +11,7 @@ import muster.cli.context.TerminalPrompt;
 import muster.cli.screen.PracticeScreen;
 import muster.engine.command.ForeignText;
 import muster.engine.report.Findings;
+import muster.pages.runbook.IncidentDrills;
 import muster.study.exam.Incident;
 import muster.study.exam.IncidentLesson;
 import muster.study.exam.PracticeResult;
@@ -149,7 +150,8 @@ final class PracticeDialog {
     /** Prints what the incident teaches, and where its runbook is. */
     void teach(Findings findings) {
         IncidentLesson lesson = IncidentLesson.of(incident, findings);
-        String page = context.shorten(context.home().resolve("runbooks").resolve(lesson.drill() + ".md"));
+        String name = IncidentDrills.page(context.drills().find(lesson.drill()).drill());
+        String page = context.shorten(context.home().resolve("runbooks").resolve(name + ".md"));
         context.terminal()
                 .out()
                 .print(new PracticeScreen(context.terminal().outStyle())

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import muster.cli.run.LiveRun;
 import muster.cli.screen.ExamScreen;
@@ -42,22 +44,17 @@ final class TaskWatcher {
         this.print = print;
     }
 
-    /** Watches until the run is over. */
+    /** Watches until the run is over. The roles have a thread of their own, so that a member cannot leave and return during a grading. */
     void watch() {
+        AtomicLong gradeUntil = new AtomicLong(System.nanoTime());
+        long graded = gradeUntil.get();
+        Thread.ofVirtual().name("role-watcher").start(() -> watchRoles(gradeUntil));
         try {
-            List<String> seen = roles();
-            long graded = System.nanoTime();
-            long until = graded;
             while (!run.over()) {
                 Thread.sleep(POLL);
-                List<String> roles = roles();
-                if (!roles.equals(seen)) {
-                    seen = roles;
-                    until = System.nanoTime() + AFTER_CHANGE.toNanos();
-                }
-                if (graded - until < 0) {
+                if (graded - gradeUntil.get() < 0) {
                     graded = System.nanoTime();
-                    var _ = grade();
+                    announce();
                     // At most half of a core, also with the evidence of an hour.
                     Thread.sleep(BETWEEN_GRADINGS.plusNanos(System.nanoTime() - graded));
                 }
@@ -67,16 +64,40 @@ final class TaskWatcher {
         }
     }
 
+    private void watchRoles(AtomicLong gradeUntil) {
+        List<String> seen = roles();
+        while (!run.over()) {
+            LockSupport.parkNanos(POLL.toNanos());
+            List<String> roles = roles();
+            if (!roles.equals(seen)) {
+                seen = roles;
+                gradeUntil.set(System.nanoTime() + AFTER_CHANGE.toNanos());
+            }
+        }
+    }
+
     /** Returns the number of tasks that were met at the last grading. */
     long met() {
         return grades.stream().filter(Grade::passed).count();
     }
 
-    /** Grades the evidence so far and announces what has changed. Returns empty if it cannot be read, and says so once. */
-    synchronized Optional<List<Grade>> grade() throws InterruptedException {
+    /** Grades the evidence so far, and announces what has changed. */
+    synchronized void announce() throws InterruptedException {
         List<Grade> before = grades;
+        for (Grade grade : grade().orElse(List.of())) {
+            boolean was = before.stream().anyMatch(old -> old.task() == grade.task() && old.passed());
+            if (grade.passed() != was && !run.over()) {
+                print.accept(screen.change(grade));
+            }
+        }
+    }
+
+    /** Grades the evidence so far. Returns empty if it cannot be read, and says so once. */
+    synchronized Optional<List<Grade>> grade() throws InterruptedException {
         try {
             grades = grading.grade();
+            failing = false;
+            return Optional.of(grades);
         } catch (IOException | CodedException e) {
             if (!failing && !run.over()) {
                 print.accept(screen.note("The tasks cannot be checked at the moment: " + e.getMessage()));
@@ -84,14 +105,6 @@ final class TaskWatcher {
             failing = true;
             return Optional.empty();
         }
-        failing = false;
-        for (Grade grade : grades) {
-            boolean was = before.stream().anyMatch(old -> old.task() == grade.task() && old.passed());
-            if (grade.passed() != was && !run.over()) {
-                print.accept(screen.change(grade));
-            }
-        }
-        return Optional.of(grades);
     }
 
     private List<String> roles() {

@@ -109,8 +109,8 @@ final class AttendedProgress implements LiveRun, Consumer<JournalEntry> {
     }
 
     @Override
-    public List<ServerLog> logs() throws InterruptedException {
-        return ServerLogs.since(sites, opened);
+    public List<ServerLog> logs(List<String> members) throws InterruptedException {
+        return ServerLogs.since(sites, opened, member -> members.contains(member.name()));
     }
 
     @Override

@@ -16,8 +16,8 @@ public interface LiveRun {
     /** Reads the evidence up to about a second ago. This takes seconds in a long run. */
     Evidence evidence() throws IOException;
 
-    /** Reads the servers' log messages since the start. */
-    List<ServerLog> logs() throws InterruptedException;
+    /** Reads the log messages of some members since the start. */
+    List<ServerLog> logs(List<String> members) throws InterruptedException;
 
     /** True once the observation has ended. */
     boolean over();

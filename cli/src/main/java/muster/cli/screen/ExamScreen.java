@@ -156,6 +156,13 @@ public final class ExamScreen {
         String text = (grade.passed() ? style.good("  ✓ ") : style.bad("  ✗ ")) + heading + "\n"
                 + Paragraph.labelled("", COLUMN, grade.why());
         String hint = grade.hint();
-        return hint == null ? text : text + "\n" + Paragraph.labelled("      hint", 2 * COLUMN, hint);
+        if (hint == null) {
+            return text;
+        }
+        ExamView.Hint parts = ExamView.Hint.of(grade.task(), hint);
+        return text + "\n" + Paragraph.labelled("      hint", 2 * COLUMN, parts.text())
+                + parts.lines().stream()
+                        .map(command -> "\n" + " ".repeat(2 * COLUMN + 2) + Paragraph.line(command))
+                        .collect(Collectors.joining());
     }
 }

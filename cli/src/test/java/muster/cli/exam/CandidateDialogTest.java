@@ -71,7 +71,7 @@ class CandidateDialogTest {
         }
 
         @Override
-        public List<ServerLog> logs() {
+        public List<ServerLog> logs(List<String> members) {
             return List.of();
         }
 
@@ -138,7 +138,7 @@ class CandidateDialogTest {
                 printed::add);
 
         for (int grading = 0; grading < 6; grading++) {
-            assertThat(watcher.grade().isPresent()).isEqualTo(grading < 4);
+            watcher.announce();
         }
 
         assertThat(printed)

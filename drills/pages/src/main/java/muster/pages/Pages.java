@@ -39,9 +39,9 @@ public final class Pages {
                 PageFile.put(folder.decision(), DecisionRecord.of(report)));
     }
 
-    /** Returns the picture of a whole run as HTML, for a page with the report's style sheet. */
-    public static String picture(Report report) {
-        return WebPage.drawn("run", Picture.ofRun(report));
+    /** Returns the roles of all members over a whole run as a picture in HTML, for a page with the report's style sheet. */
+    public static String roles(Report report) {
+        return WebPage.roles(Picture.ofRun(report));
     }
 
     private static Attachments attachments(RunFolder folder) throws IOException {

@@ -55,7 +55,13 @@ final class WebPage {
         };
     }
 
-    static String drawn(String id, Picture picture) {
+    static String roles(Picture picture) {
+        return SCREENS.stream()
+                .map(screen -> figure(screen, picture.drawRoles(screen.width(), "roles-" + screen.css())))
+                .collect(Collectors.joining());
+    }
+
+    private static String drawn(String id, Picture picture) {
         return SCREENS.stream()
                 .map(screen -> figure(screen, picture.draw(screen.width(), id + "-" + screen.css())))
                 .collect(Collectors.joining());

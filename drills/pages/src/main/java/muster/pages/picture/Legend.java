@@ -19,6 +19,7 @@ final class Legend {
     private static final double SPACE = 14;
 
     private final PictureFrame injectionContext;
+    private final boolean rolesOnly;
 
     /** One entry. It draws its sample into a box. */
     private record Item(String label, Swatch swatch) {}
@@ -28,7 +29,17 @@ final class Legend {
     }
 
     Legend(PictureFrame injectionContext) {
+        this(injectionContext, false);
+    }
+
+    private Legend(PictureFrame injectionContext, boolean rolesOnly) {
         this.injectionContext = injectionContext;
+        this.rolesOnly = rolesOnly;
+    }
+
+    /** Returns the legend of a picture that has only the lanes. */
+    static Legend ofRoles(PictureFrame frame) {
+        return new Legend(frame, true);
     }
 
     /** Returns the legend's height for a picture of this width. */
@@ -89,6 +100,9 @@ final class Legend {
         }
         parts.forEach((part, labels) -> items.add(
                 new Item(String.join(" or ", labels), (svg, box) -> part.draw(svg, injectionContext.id(), box))));
+        if (rolesOnly) {
+            return items;
+        }
         Set<LatencyPlot.Mark> grades = EnumSet.noneOf(LatencyPlot.Mark.class);
         OperationList calls = injectionContext.calls();
         for (int index = 0; index < calls.size(); index++) {

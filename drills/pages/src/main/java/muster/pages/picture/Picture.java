@@ -101,22 +101,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         Box rate = new Box(left, latency.bottom() + PANEL_TITLE + 8, width - 10 - left, narrow ? 70 : 84);
         double height = rate.bottom() + AXIS + legend.height(width) + 4;
 
-        Svg svg = new Svg();
-        svg.open(
-                "svg",
-                "class",
-                "picture",
-                "role",
-                "img",
-                "viewBox",
-                "0 0 %d %s".formatted(width, Svg.number(height)),
-                "aria-labelledby",
-                id + "-title " + id + "-desc");
-        svg.textElement("title", title, "id", id + "-title");
-        svg.textElement("desc", description(), "id", id + "-desc");
-        svg.open("defs");
-        List.of(RolePattern.values()).forEach(part -> part.define(svg, id));
-        svg.close();
+        Svg svg = open(width, height, id, description());
         fault(svg, axis, rate.bottom());
         time(svg, axis, lanesTop, rate.bottom());
         markers.draw(svg, FAULT_BAR + 2, rate.bottom());
@@ -132,6 +117,46 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         throughput.draw(svg);
         legend.draw(svg, rate.bottom() + AXIS, width);
         return svg.close().toString();
+    }
+
+    /** Like {@link #draw}, with the roles alone, on an axis that counts from the left edge. */
+    public String drawRoles(int width, String id) {
+        List<PictureFrame.Row> rows = PictureFrame.rows(report);
+        double left = width < NARROW ? 50 : Math.clamp(LanePicture.nameWidth(rows), 64, 110);
+        long until = Math.max(
+                fromNanos + SHORTEST_NANOS, Math.min(toNanos, report.evidence().stepsEndNanos()));
+        PictureFrame frame = new PictureFrame(report, new TimeAxis(fromNanos, until, fromNanos, left, width - 10), id);
+        Legend legend = Legend.ofRoles(frame);
+        double bottom = LanePicture.height(rows.size());
+        Svg svg = open(
+                width,
+                bottom + AXIS + legend.height(width),
+                id,
+                "Roles: %s.".formatted(rows.stream().map(Picture::parts).collect(Collectors.joining("; "))));
+        time(svg, frame.axis(), 0, bottom);
+        new LanePicture(frame, 0).draw(svg);
+        legend.draw(svg, bottom + AXIS, width);
+        return svg.close().toString();
+    }
+
+    private Svg open(int width, double height, String id, String description) {
+        Svg svg = new Svg();
+        svg.open(
+                "svg",
+                "class",
+                "picture",
+                "role",
+                "img",
+                "viewBox",
+                "0 0 %d %s".formatted(width, Svg.number(height)),
+                "aria-labelledby",
+                id + "-title " + id + "-desc");
+        svg.textElement("title", title, "id", id + "-title");
+        svg.textElement("desc", description, "id", id + "-desc");
+        svg.open("defs");
+        List.of(RolePattern.values()).forEach(part -> part.define(svg, id));
+        svg.close();
+        return svg;
     }
 
     private void fault(Svg svg, TimeAxis axis, double bottom) {

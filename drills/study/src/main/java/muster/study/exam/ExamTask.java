@@ -38,26 +38,29 @@ public enum ExamTask {
         return asks;
     }
 
-    /** Says how to meet the task, in the lab or on a K3s site. */
+    /** Says how to meet the task, in the lab or on a K3s site. Each line after the first is a command. */
     String hint(boolean lab) {
         return switch (this) {
             case KILL_MEMBER ->
                 "A crash is SIGKILL; a plain kill lets etcd shut down and hand over its leadership. "
                         + (lab
-                                ? "In muster lab shell m1: kill -9 $(pgrep -f 'etcd --name=[m]1 '). muster lab up starts a member again."
-                                : "On a server: kill -9 $(systemctl show -p MainPID --value k3s)");
+                                ? "In the shell of a running member, such as m1:\nkill -9 $(pgrep -f 'etcd --name=[m]1 ')"
+                                : "On a running server:\nkill -9 $(systemctl show -p MainPID --value k3s)");
             case OBSERVE_QUORUM ->
                 "Kill one member only, and leave it down until the others have a leader and acknowledge writes. "
                         + (lab
-                                ? "etcdctl endpoint status -w table shows the leader and the term."
-                                : "systemctl stop k3s, right after the kill, keeps systemd from starting it again.");
+                                ? "To see the leader and its term:\nmuster status"
+                                : "Right after the kill, keep systemd from starting it again:\nsystemctl stop k3s");
             case SPLIT_BRAIN ->
-                "Promote the standby while the primary runs: psql -c 'SELECT pg_promote()'. Then leave both up for some seconds; Muster's clients write to both.";
+                "Promote the standby while the primary runs, and leave both up for some seconds; Muster's clients write to both."
+                        + " In the standby's shell:\npsql -c 'SELECT pg_promote()'";
             case RECOVER ->
-                "After a split brain, one primary must become a standby, and its data must be copied before pg_rewind discards its writes. "
+                "One primary must become a standby, and its data must be copied before pg_rewind discards its writes. "
                         + (lab
-                                ? "Stop the old primary; muster lab up keeps a copy, rejoins it, and starts the etcd member."
-                                : "In its pod, sh /muster/server.sh rejoin NAME does both. Start the etcd member too.");
+                                ? "Stop the old primary in its shell. Then, outside, the second command keeps a copy, rejoins it and starts"
+                                        + " the etcd member:\nkill -INT $(head -n 1 \"$PGDATA/postmaster.pid\")\nmuster lab up"
+                                : "Start the etcd member, and in the shell of the old primary, such as postgres-0:"
+                                        + "\nsh /muster/server.sh rejoin postgres-0");
         };
     }
 

@@ -25,7 +25,7 @@ import muster.pages.view.PageTable;
  * @param hints how to meet each task that was not passed
  * @param next the command to go on with
  * @param roles the lines of the role chart
- * @param picture the run as a picture, in HTML
+ * @param picture the roles as a picture, in HTML
  * @param run the name of the run with the evidence
  * @param report the path of that run's report, relative to the page
  */
@@ -34,12 +34,28 @@ public record ExamView(
         List<Fact> facts,
         PageTable tasks,
         List<PageTable> commands,
-        List<Fact> hints,
+        List<Hint> hints,
         String next,
         List<String> roles,
         String picture,
         String run,
         String report) {
+
+    /**
+     * How to meet a task.
+     *
+     * @param lines the commands to type
+     */
+    public record Hint(String label, String text, List<String> lines) {
+
+        /** Splits the hint of a grade. */
+        public static Hint of(ExamTask task, String hint) {
+            return new Hint(
+                    task.asks(),
+                    hint.lines().findFirst().orElse(""),
+                    hint.lines().skip(1).toList());
+        }
+    }
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -62,12 +78,11 @@ public record ExamView(
                         Objects.requireNonNullElse(exam.commands(), List.of()),
                         exam.ended().minus(taken)),
                 exam.marks().stream()
-                        .flatMap(grade -> Stream.ofNullable(grade.hint())
-                                .map(hint -> new Fact(grade.task().asks(), hint)))
+                        .flatMap(grade -> Stream.ofNullable(grade.hint()).map(hint -> Hint.of(grade.task(), hint)))
                         .toList(),
                 next(exam),
                 RoleChart.of(report),
-                Pages.picture(report),
+                Pages.roles(report),
                 run,
                 "../runs/%s/report.html".formatted(run));
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param passed true if the evidence shows that the task was done
  * @param why what the evidence shows, in one sentence
  * @param run the name of the run with the evidence
- * @param hint how to meet the task; null if it is passed, and in results of earlier versions
+ * @param hint how to meet the task, then a command on each further line; null if it is passed, and in results of earlier versions
  */
 public record Grade(
         ExamTask task,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.history.Evidence;
 import muster.engine.history.ServerLog;
+import muster.engine.history.StatusSample;
 import muster.pages.runbook.SiteKind;
 
 /** Grades an exam from the evidence of its run. A pure function: the same evidence always yields the same grades. */
@@ -26,6 +27,15 @@ public final class Grader {
     /** Like {@link #grade}, for an exam that goes on. The recovery counts once all servers are back, because no write is read back yet. */
     public static List<Grade> gradeSoFar(Evidence evidence, List<ServerLog> logs) {
         return grade(evidence, logs, false);
+    }
+
+    /** Returns the members whose logs the grades depend on: those of etcd whose process has ended. */
+    public static List<String> logsNeeded(Evidence evidence) {
+        return evidence.secondary().stream()
+                .flatMap(etcd -> MemberOutage.of(etcd, StatusSample.ConnectionRefused.class).stream())
+                .map(MemberOutage::member)
+                .distinct()
+                .toList();
     }
 
     private static List<Grade> grade(Evidence evidence, List<ServerLog> logs, boolean ended) {

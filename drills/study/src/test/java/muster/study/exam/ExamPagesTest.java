@@ -29,7 +29,12 @@ class ExamPagesTest {
                 1,
                 List.of(
                         new Grade(ExamTask.KILL_MEMBER, true, "m1 <ended>.", "exam/1"),
-                        new Grade(ExamTask.RECOVER, false, "2 writes are nowhere.", "exam/1", "Keep a copy.")),
+                        new Grade(
+                                ExamTask.RECOVER,
+                                false,
+                                "2 writes are nowhere.",
+                                "exam/1",
+                                "Keep a copy.\ncp -a old new")),
                 Duration.ofMinutes(10),
                 List.of(new TypedCommand(ENDED.minusSeconds(65), "m1", "kill -9 97 | tee *x*")));
     }
@@ -43,7 +48,12 @@ class ExamPagesTest {
                 .contains("1 of 2 tasks passed", "10:00", "m1 <ended>.", "2 writes are nowhere.", "8:55")
                 .contains("kill -9 97 | tee *x*", "Keep a copy.", "muster exam --unattended", "leader, term");
         assertThat(Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.md")))
-                .contains("# Exam: 1 of 2 tasks passed", "](../runs/exam/1/report.html)", "8:55", "Keep a copy.")
+                .contains(
+                        "# Exam: 1 of 2 tasks passed",
+                        "](../runs/exam/1/report.html)",
+                        "8:55",
+                        "Keep a copy.",
+                        "\n    cp -a old new\n")
                 .containsPattern("\n    m[123]  L+-+\\??f+\n");
         assertThat(Json.read(ExamRecord.class, Files.readString(state.resolve("exams/2026-12-20T12-00-00Z.json"))))
                 .isEqualTo(exam());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
@@ -48,21 +49,22 @@ public final class ServerLogs {
      * @throws InterruptedException if this thread is interrupted
      */
     public static void collect(List<Site> sites, Instant since, Path file) throws IOException, InterruptedException {
-        List<ServerLog> logs = since(sites, since);
+        List<ServerLog> logs = since(sites, since, _ -> true);
         if (!logs.isEmpty()) {
             Files.write(file, logs.stream().map(Json::write).toList());
         }
     }
 
     /**
-     * Returns the log of each member that has one.
+     * Returns the log of each wanted member that has one.
      *
      * @throws InterruptedException if this thread is interrupted
      */
-    public static List<ServerLog> since(List<Site> sites, Instant since) throws InterruptedException {
+    public static List<ServerLog> since(List<Site> sites, Instant since, Predicate<Member> wanted)
+            throws InterruptedException {
         List<ServerLog> logs = new ArrayList<>();
         for (Site site : sites) {
-            for (Member member : site.members()) {
+            for (Member member : site.members().stream().filter(wanted).toList()) {
                 Optional<ShellCommand> log = site.serverLog(
                         member, Duration.between(since, Instant.now()).plus(MARGIN));
                 if (log.isPresent()) {
