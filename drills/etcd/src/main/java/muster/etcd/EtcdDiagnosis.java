@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import java.util.regex.Matcher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -141,10 +142,18 @@ final class EtcdDiagnosis {
                                 "add",
                                 EtcdAddress.of(answer.asked().client()).host(),
                                 "--learner",
-                                "--peer-urls=http://%s:2380"
-                                        .formatted(EtcdAddress.of(answer.asked().client())
-                                                .host())));
+                                "--peer-urls=" + peerUrl(answer)));
         }
+    }
+
+    /** Returns the peer URL for a new member: the scheme and the port are those of the others. */
+    private String peerUrl(MemberAnswer answer) {
+        String like = membership.members().stream()
+                .flatMap(member -> member.entry().peers().stream())
+                .findFirst()
+                .orElse("http://host:2380");
+        String host = EtcdAddress.of(answer.asked().client()).host();
+        return like.replaceFirst("//.*:", Matcher.quoteReplacement("//%s:".formatted(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)));
     }
 
     /** A member with entries that the cluster lacks was not removed: the cluster was reset, or started empty after a loss of data. */
@@ -324,8 +333,8 @@ final class EtcdDiagnosis {
                 .collect(Collectors.joining(","));
         String own = String.join(",", member.entry().peers());
         return Suggestion.of(
-                "start etcd there: etcd --name new --initial-advertise-peer-urls %s --initial-cluster %s --initial-cluster-state existing",
-                own, "%s,new=%s".formatted(peers, own));
+                "start etcd there, with its client URLs: etcd --name new --listen-peer-urls %s --initial-advertise-peer-urls %s --initial-cluster %s --initial-cluster-state existing",
+                own, own, "%s,new=%s".formatted(peers, own));
     }
 
     private Suggestion freeSpace() {

@@ -42,6 +42,8 @@ record EtcdFinding(Kind kind, String message, @Nullable Suggestion next) {
         REMOVED("degraded"),
         /** An address does not answer, and no member has it. */
         UNKNOWN_ADDRESS("serves"),
+        /** A database has most of the size at which etcd refuses writes. */
+        NEAR_QUOTA(""),
         SAME_MEMBER(""),
         READS_DENIED(""),
         LEARNER("");

@@ -1,5 +1,7 @@
 package muster.etcd;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ public final class EtcdInspector {
     private final EtcdStore store;
     private final EtcdCommands commands;
     private final MemberSurvey survey;
+    private final QuotaCheck quotas;
     private final Map<String, Long> lastResponseNanos = new HashMap<>();
     private List<ListedEtcdMember> listed = List.of();
 
@@ -36,6 +39,7 @@ public final class EtcdInspector {
         this.store = store;
         this.commands = commands;
         this.survey = new MemberSurvey(endpoints.members(), store.query());
+        this.quotas = new QuotaCheck(store.query());
     }
 
     /**
@@ -56,7 +60,10 @@ public final class EtcdInspector {
             }
         }
         RaftView raft = RaftView.of(membership.members());
-        List<EtcdFinding> findings = EtcdDiagnosis.of(membership, raft, commands, names);
+        List<EtcdFinding> findings = Stream.concat(
+                        EtcdDiagnosis.of(membership, raft, commands, names).stream(), quotas.check(membership, deadline).stream())
+                .sorted(Comparator.comparing(EtcdFinding::kind))
+                .toList();
         List<String> notChecked = notChecked(membership);
         EtcdStatusText text = new EtcdStatusText(membership, raft, findings, names);
         return new ClusterStatus(

@@ -49,6 +49,7 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
             case TWO_CLUSTERS, DATABASE_FULL, CORRUPT, DIFFERENT_DATA -> worst.headline();
             case OTHER_CLUSTER, MEMBER_DOWN, NO_LEADER, CATCHING_UP, NEVER_STARTED, ERROR, REMOVED, UNKNOWN_ADDRESS ->
                 worst.headline() + ", " + tolerance;
+            case NEAR_QUOTA -> "healthy, near its quota, " + tolerance;
             case SAME_MEMBER, READS_DENIED, LEARNER ->
                 notChecked.isEmpty()
                         ? "healthy, " + tolerance

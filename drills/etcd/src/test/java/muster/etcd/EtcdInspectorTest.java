@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import muster.engine.history.ByteSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -64,6 +65,32 @@ final class EtcdInspectorTest {
         EtcdServers.shell(List.of("sh", "-c", status.next().getFirst()));
     }
 
+    /** etcd refuses a change of its members until they have been connected for 5 s. */
+    private static void typeOnceAccepted(ClusterStatus status) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> type(status));
+    }
+
+    @Test
+    void databaseNearItsQuota_isARemarkWithBothSizes() throws Exception {
+        try (EtcdServers servers = started(1, "--quota-backend-bytes=2000000", "--backend-batch-limit=1")) {
+            ClusterStatus status = Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(
+                            () -> {
+                                servers.etcdctl("put", "key", "x".repeat(100_000));
+                                return inspect(servers.members());
+                            },
+                            seen -> !seen.findings().isEmpty());
+
+            assertThat(codes(status)).containsExactly("near-quota");
+            assertThat(status.findings().getFirst().message()).contains(ByteSize.describe(2_000_000));
+            assertThat(status.exit()).isZero();
+        }
+    }
+
     @Test
     void neverStartedMember_countsAsVoterUntilItIsRemoved() throws Exception {
         try (EtcdServers servers = started(3)) {
@@ -89,16 +116,31 @@ final class EtcdInspectorTest {
     }
 
     @Test
-    void memberAddedToSingleServer_stopsWritesUntilItStarts() throws Exception {
+    void memberAddedToSingleServer_stopsWritesUntilItStarts(@TempDir Path folder) throws Exception {
         try (EtcdServers servers = started(1)) {
-            servers.etcdctl("member", "add", "m2", "--peer-urls=http://127.0.1.9:2380");
+            List<Integer> ports = EtcdServers.freePorts(2);
+            String peer = "http://127.0.1.9:" + ports.getFirst();
+            servers.etcdctl("member", "add", "m2", "--peer-urls=" + peer);
 
             ClusterStatus status = await(servers.members(), "no-quorum");
 
             assertThat(status.summary()).isEqualTo("no quorum: 1 of 2 answer, needs 2");
-            assertThat(status.next().getFirst())
-                    .contains("http://127.0.1.9:2380", "--initial-cluster-state existing")
-                    .doesNotContain("remove");
+            String step = status.next().getFirst();
+            assertThat(step).contains(peer).doesNotContain("remove");
+            Process joined = new ProcessBuilder(
+                            "sh",
+                            "-c",
+                            "exec %s --listen-client-urls %2$s --advertise-client-urls %2$s"
+                                    .formatted(step.substring(step.indexOf(": ") + 2), "http://127.0.1.9:" + ports.getLast()))
+                    .directory(folder.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try {
+                awaitServing(servers.members());
+            } finally {
+                joined.destroyForcibly().waitFor();
+            }
         }
     }
 
@@ -122,6 +164,10 @@ final class EtcdInspectorTest {
             assertThat(await(servers.members(), "no-quorum").serving())
                     .as("the other cluster serves")
                     .isFalse();
+
+            servers.start(servers.member("m2"));
+            typeOnceAccepted(status);
+            assertThat(awaitServing(servers.members()).quorum()).isEqualTo(new Quorum(2, 2));
         }
     }
 
@@ -163,6 +209,10 @@ final class EtcdInspectorTest {
             assertThat(status.quorum()).isEqualTo(new Quorum(1, 1));
             assertThat(codes(status)).containsExactly("unknown-address", "unknown-address");
             assertThat(status.next().getFirst()).contains("member add", "--learner");
+            // The members of this test share a host, so that the new one needs another address for the same peer port.
+            List<Member> elsewhere = List.of(servers.member("m1"), new Member("m2", "m2", URI.create("http://127.0.1.9:1")));
+            type(awaitServing(elsewhere));
+            assertThat(awaitServing(List.of(servers.member("m1"))).members()).hasSize(2);
         }
     }
 
