@@ -1,5 +1,6 @@
 package muster.cli.command;
 
+import muster.engine.error.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
@@ -128,8 +129,10 @@ public final class ReconcileCommand extends MusterCommand {
         RunFolder folder = run == null ? null : state().find(run);
         try (ReconciledServers servers = flags.open(context(), !dryRun)) {
             SplitBrain splitBrain = new SplitBrain(servers.site().members(), servers.access());
+            winner = winner == null ? null : servers.serverName(winner);
+            confirm = confirm == null ? null : servers.serverName(confirm);
             if (dryRun) {
-                return inspect(splitBrain);
+                return inspect(servers, splitBrain);
             }
             return locked(
                     servers,
@@ -153,7 +156,7 @@ public final class ReconcileCommand extends MusterCommand {
         }
     }
 
-    private int inspect(SplitBrain splitBrain) throws InterruptedException {
+    private int inspect(ReconciledServers servers, SplitBrain splitBrain) throws InterruptedException {
         Optional<OpenReconciliation.Pending> open = OpenReconciliation.pending(sites());
         if (open.isPresent()) {
             println("Open: %s. To continue: %s"
@@ -164,10 +167,19 @@ public final class ReconcileCommand extends MusterCommand {
         if (findings.isEmpty()) {
             return nothing(splitBrain);
         }
-        show(
-                selection().seen(findings.get()),
-                winner == null ? List.of() : Reconciliation.preconditions(splitBrain, winner),
-                true);
+        SplitBrainReport report = selection().seen(findings.get());
+        show(report, winner == null ? List.of() : Reconciliation.preconditions(splitBrain, winner));
+        try {
+            servers.requireUnmanaged(report, winner != null);
+            if (!format.json()) {
+                stdout().print(new SplitBrainScreen(terminal().outStyle()).next());
+            }
+        } catch (UserException | ClusterException e) {
+            println("muster reconcile would not start: " + e.getMessage());
+            if (e instanceof UserException refusal) {
+                notice("next: " + refusal.remedy());
+            }
+        }
         return SPLIT;
     }
 
@@ -197,8 +209,9 @@ public final class ReconcileCommand extends MusterCommand {
         if (findings.isEmpty()) {
             return nothing(splitBrain);
         }
+        servers.requireUnmanaged(selection().seen(findings.get()), winner != null);
         if (!format.json()) {
-            show(selection().seen(findings.get()), List.of(), false);
+            show(selection().seen(findings.get()), List.of());
             warnOfDiskSpace(servers, findings.get());
         }
         WinnerSelection selection = selection();
@@ -325,7 +338,7 @@ public final class ReconcileCommand extends MusterCommand {
         }
     }
 
-    private void show(SplitBrainReport findings, List<Precondition> preconditions, boolean last) {
+    private void show(SplitBrainReport findings, List<Precondition> preconditions) {
         if (format.json()) {
             print(new JsonOutput(findings, preconditions, null, null));
             return;
@@ -334,9 +347,6 @@ public final class ReconcileCommand extends MusterCommand {
         stdout().print(screen.show(findings));
         if (!preconditions.isEmpty()) {
             stdout().print(screen.preconditions(preconditions));
-        }
-        if (last) {
-            stdout().print(screen.next());
         }
     }
 

@@ -339,7 +339,7 @@ public final class PostgresServers implements AutoCloseable {
     }
 
     /** Finds ports that are currently free. */
-    static List<Integer> freePorts(int count) throws IOException {
+    public static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {

@@ -57,12 +57,21 @@ public final class SiteLock implements AutoCloseable {
      *     nothing stays locked then
      */
     public static SiteLock take(Site site, String who, LockRecord held) throws InterruptedException {
+        return take(site, who, held, false);
+    }
+
+    /** Like {@link #take}, but several nodes may be one machine. A drill cannot allow that: a fault on one node would hit the others too. */
+    public static SiteLock takeForRecovery(Site site, String who, LockRecord held) throws InterruptedException {
+        return take(site, who, held, true);
+    }
+
+    private static SiteLock take(Site site, String who, LockRecord held, boolean shared) throws InterruptedException {
         var _ = held.release(site);
         SiteLock lock = new SiteLock(site, held);
         held.note(new LockRecord.Holder(site.name(), site.instanceId(), lock.token, who));
         boolean taken = false;
         try {
-            lock.acquire(who);
+            lock.acquire(who, shared);
             taken = true;
             return lock;
         } finally {
@@ -152,7 +161,7 @@ public final class SiteLock implements AutoCloseable {
         }
     }
 
-    private void acquire(String who) throws InterruptedException {
+    private void acquire(String who, boolean shared) throws InterruptedException {
         List<String> timedOut = new ArrayList<>();
         for (String node : site.nodes()) {
             // Recorded before the request, because a node that does not answer may be locked all the same.
@@ -160,7 +169,8 @@ public final class SiteLock implements AutoCloseable {
             try {
                 site.prepare(node);
                 Shell.Result result = guard(node).acquire(token, LEASE, oneLine(who));
-                if (!result.ok()) {
+                // Only the holder can renew a lease, so this machine was locked under the name of an earlier node.
+                if (!result.ok() && !(shared && guard(node).renew(token, LEASE).ok())) {
                     throw refusal(node, result);
                 }
                 nodes.add(node);

@@ -49,6 +49,13 @@ size_of() {
     echo $((${blocks:-0} * 1024))
 }
 
+# listens_at DIRECTORY: prints an address at which this host reaches the server with this data.
+listens_at() {
+    listens=$(sed -n 6p "$1/postmaster.pid")
+    case $listens in '' | '*' | 0.0.0.0) listens=127.0.0.1 ;; esac
+    echo "$listens"
+}
+
 facts() {
     find_server "$1" || no_server "$1"
     data=$(readlink "/proc/$pid/cwd")
@@ -57,6 +64,8 @@ facts() {
     echo "process $(sed -n '1p;3p' "/proc/$pid/cwd/postmaster.pid" | tr '\n' ' ')"
     echo "bytes $(size_of "/proc/$pid/cwd/")"
     echo "addresses $(hostname -I)"
+    echo "listens $(listens_at "$data")"
+    echo "identity $(cat /proc/sys/kernel/random/boot_id) $(readlink "/proc/$pid/ns/net") $pid"
 }
 
 # The data directory is missing while the data is replaced.
@@ -97,20 +106,26 @@ require_own_service() {
         refuse "PostgreSQL is managed by $service, which would interfere"
 }
 
-managers='(^|/)(patroni|repmgrd|pacemakerd|pg_autoctl|stolon-keeper)$'
+# program_of PID: prints the name of a process's program; for an interpreter, that of its script.
+program_of() {
+    tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline" | awk '
+        NR == 1 { sub(/[ :].*/, ""); sub(/.*\//, ""); sub(/^-/, ""); name = $0; if (name !~ /^(python|perl|ruby)/) exit; next }
+        !/^-/ { sub(/.*\//, ""); name = $0; exit }
+        END { print name }'
+}
 
-# Prints the program on this host that promotes and restarts PostgreSQL servers by itself, if any.
-manager() {
-    for each in $(grep -lzE "$managers" /proc/[0-9]*/cmdline 2>/dev/null); do
-        tr '\0' '\n' 2>/dev/null <"$each" | head -n 2 | grep -E "$managers" || :
-    done | head -n 1
+# programs PORT: prints the server's parent, unless that is the first process, and what else runs here. Muster decides whether one manages it.
+programs() {
+    if find_server "$1"; then
+        parent=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$pid/status")
+        [ "$parent" -le 1 ] || echo "parent $(program_of "$parent")"
+    fi
+    cat /proc/[0-9]*/comm 2>/dev/null | sort -u | sed 's/^/program /'
 }
 
 # supports_faults PORT: refuses a server into which no fault can be injected, because something else would start it again, or nothing could.
 supports_faults() {
     find_server "$1" || no_server "$1"
-    manages=$(manager)
-    [ -z "$manages" ] || refuse "${manages##*/} manages PostgreSQL and would interfere: Muster injects no faults beside it"
     service=$(service_of "$pid")
     require_own_service
     [ -n "$service" ] || refuse "PostgreSQL was started by hand, not by systemd: nothing would start it again after a reboot"
@@ -145,9 +160,8 @@ record_facts() {
     write program "$program"
     write owner "$(stat -c %U "$data")"
     write service "$service"
-    listens=$(sed -n 6p "$data/postmaster.pid")
-    case $listens in '' | '*' | 0.0.0.0) listens=127.0.0.1 ;; esac
-    write address "$listens"
+    write host "$host"
+    write address "$(listens_at "$data")"
     write port "$(sed -n 4p "$data/postmaster.pid")"
     write log "$(readlink "/proc/$pid/fd/2")"
     write wal "$([ ! -L "$data/pg_wal" ] || readlink -f "$data/pg_wal")"

@@ -4,6 +4,7 @@
 #
 #   facts HOST PORT                     prints facts about the server on this port, one "name value" per line; changes nothing
 #   space HOST PORT                     prints the least free space, in bytes, of the server's file systems, and the folder there
+#   programs HOST PORT                  prints the server's parent process, and all programs that run; changes nothing
 #   supports_faults HOST PORT           prints the systemd service and the bytes of the server; fails if no fault can be injected into it; changes nothing
 #   remember HOST PORT                  records these facts for host-postgres.sh
 #   peer HOST NAME SLOT LINES LOGIN...  records how this server logs in at another one for replication, with its slot and settings there
@@ -35,6 +36,11 @@ cd /
 verb=$1
 host=$2
 shift 2
+# A machine with several servers has a record for each. Drills use the first one, and run only on machines with one server.
+[ "$verb" != remember ] || rm -rf "$record-$host"
+if [ -d "$record-$host" ] || { [ "$verb" != remember ] && [ -s "$record/host" ] && [ "$(cat "$record/host")" != "$host" ] && [ ! -d "$record/peers" ]; }; then
+    record=$record-$host
+fi
 
 remember() {
     find_server "$1" || no_server "$1"
@@ -145,7 +151,7 @@ forget() {
 }
 
 case $verb in
-    facts | space | supports-faults | remember | check | kept | delete-kept) ;;
+    facts | space | programs | supports-faults | remember | check | kept | delete-kept) ;;
     open)
         open_kept "$@"
         exit
@@ -157,7 +163,7 @@ case $verb in
         ;;
 esac
 # Two processes of Muster must not change the server at the same time.
-if [ "$verb" != space ] && [ "$verb" != supports-faults ] && [ -d "$record" ]; then
+if [ "$verb" != space ] && [ "$verb" != programs ] && [ "$verb" != supports-faults ] && [ -d "$record" ]; then
     exec 8<"$record"
     flock 8
 fi

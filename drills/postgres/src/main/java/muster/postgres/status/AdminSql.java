@@ -10,11 +10,12 @@ final class AdminSql {
 
     static final String PROMOTE = "SELECT pg_promote()";
     static final String RESUME_REPLAY = "SELECT pg_wal_replay_resume()";
-    static final String WAIT_FOR_NO_STANDBY = "ALTER SYSTEM SET synchronous_standby_names = ''";
+    static final String READ_ONLY = "default_transaction_read_only";
+    static final String WRITE_IN_THIS_SESSION = "SET %s = off".formatted(READ_ONLY);
 
     /** Ends the sessions that were idle for the longest time. */
     static final String END_IDLE_SESSIONS = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-            + " WHERE state = 'idle' ORDER BY state_change LIMIT 5";
+            + " WHERE state = 'idle' AND backend_type = 'client backend' ORDER BY state_change LIMIT 5";
 
     private AdminSql() {}
 
@@ -30,8 +31,16 @@ final class AdminSql {
         return "SELECT pg_terminate_backend(%d)".formatted(process);
     }
 
-    static String enable(String setting) {
-        return "ALTER SYSTEM SET %s = on".formatted(setting);
+    static String set(String setting, String value) {
+        return "ALTER SYSTEM SET %s = %s".formatted(setting, value.matches("on|off|\\d+") ? value : literal(value));
+    }
+
+    static String waitFor(String standbys) {
+        return "ALTER SYSTEM SET synchronous_standby_names = %s".formatted(literal(standbys));
+    }
+
+    static String allowWrites(String database) {
+        return "ALTER DATABASE %s SET %s = off".formatted(identifier(database), READ_ONLY);
     }
 
     static String allowReplication(String role) {
@@ -45,6 +54,20 @@ final class AdminSql {
     /** Makes a standby stream from another server. */
     static String follow(URI upstream, String role) {
         return "ALTER SYSTEM SET primary_conninfo = %s".formatted(literal(connection(upstream, role)));
+    }
+
+    /**
+     * Returns a query whose result is the statement that makes a standby stream from another server with the login that it has. The login may
+     * contain a password, which must not be printed. Of two values for a parameter, libpq takes the last.
+     *
+     * @param separator what {@link ReplayState.Upstream#separator} says
+     */
+    static String followWithItsLogin(URI upstream, String separator) {
+        String address = separator.equals(" ")
+                ? " host=%s port=%d".formatted(word(upstream.getHost()), upstream.getPort())
+                : "%shost=%s&port=%d".formatted(separator, upstream.getHost(), upstream.getPort());
+        return "SELECT format('ALTER SYSTEM SET primary_conninfo = %%L', current_setting('primary_conninfo') || %s)"
+                .formatted(literal(address));
     }
 
     /** Returns a server's address as a connection string of libpq. */

@@ -19,6 +19,7 @@ final class ClusterView {
     private final List<ServerReply> replies;
     private final List<ServerReply> servers = new ArrayList<>();
     private final Map<String, String> duplicates = new LinkedHashMap<>();
+    private final Map<String, String> subscribers = new LinkedHashMap<>();
     private final Map<String, Link> links = new HashMap<>();
     private final Map<String, List<ServerFacts.Standby>> notAsked = new LinkedHashMap<>();
 
@@ -43,6 +44,8 @@ final class ClusterView {
                     .findFirst();
             if (known.isPresent()) {
                 duplicates.put(reply.name(), known.get().name());
+            } else if (publisher(reply).isPresent()) {
+                subscribers.put(reply.name(), publisher(reply).get().name());
             } else if (reply.contact() != Reachability.POOLER) {
                 servers.add(reply);
             }
@@ -54,12 +57,31 @@ final class ClusterView {
         }
     }
 
+    /** Returns the server of another cluster from which a server receives changes, unless they subscribe to each other. */
+    private Optional<ServerReply> publisher(ServerReply reply) {
+        return replies.stream()
+                .filter(other -> subscribes(reply, other) && !subscribes(other, reply))
+                .findFirst();
+    }
+
+    private static boolean subscribes(ServerReply subscriber, ServerReply publisher) {
+        ServerFacts ours = subscriber.facts();
+        ServerFacts theirs = publisher.facts();
+        return ours != null
+                && theirs != null
+                && !ours.identity().system().equals(theirs.identity().system())
+                && theirs.slots().stream().anyMatch(slot -> ours.subscriptions().contains(slot.name()));
+    }
+
     /** Finds out which server each stream leads to: by the names of the standby and its slot, otherwise by its address. */
     private void linkReceivers(ServerReply sender) {
         List<ServerFacts.Standby> open = new ArrayList<>(sender.requireFacts().standbys());
+        open.removeIf(standby -> standby.kind() != ServerFacts.Receiver.STANDBY);
         open.removeIf(standby -> link(sender, standby, ClusterView::named));
         open.removeIf(standby -> link(sender, standby, (server, other) -> server.answers() && at(server, other)));
         open.removeIf(standby -> link(sender, standby, ClusterView::at));
+        // Address translation, or a host with several addresses, hides where a stream comes from.
+        open.removeIf(standby -> link(sender, standby, (server, _) -> streamsFrom(server, sender)));
         if (!open.isEmpty()) {
             notAsked.put(sender.name(), List.copyOf(open));
         }
@@ -75,6 +97,11 @@ final class ClusterView {
         return receiver.isPresent();
     }
 
+    private static boolean streamsFrom(ServerReply server, ServerReply sender) {
+        ReplayState.Stream stream = server.answers() ? server.requireFacts().replay().stream() : null;
+        return stream != null && stream.sender().equals(sender.name());
+    }
+
     private static boolean mayReceive(ServerReply server) {
         ServerFacts facts = server.facts();
         return facts == null || (facts.recovering() && (facts.replay().stream() != null || !facts.monitors()));
@@ -83,7 +110,9 @@ final class ClusterView {
     private static boolean named(ServerReply server, ServerFacts.Standby standby) {
         ServerFacts facts = server.facts();
         String slot = facts == null ? server.name() : facts.replay().slotWanted();
+        ReplayState.Upstream upstream = facts == null ? null : facts.replay().upstream();
         return standby.name().equals(server.name())
+                || (upstream != null && !upstream.name().isEmpty() && upstream.name().equals(standby.name()))
                 || (!standby.slot().isEmpty() && standby.slot().equals(slot))
                 || (facts != null
                         && !standby.name().isEmpty()
@@ -112,7 +141,7 @@ final class ClusterView {
         return replies;
     }
 
-    /** Returns the servers, each once, without poolers. */
+    /** Returns the servers, each once, without poolers and subscribers. */
     List<ServerReply> servers() {
         return List.copyOf(servers);
     }
@@ -120,6 +149,31 @@ final class ClusterView {
     /** Returns the names that lead to a server which was already reached by another name, with that other name. */
     Map<String, String> duplicates() {
         return Map.copyOf(duplicates);
+    }
+
+    /** Returns the queried servers of other clusters that receive changes by logical replication, each with the name of its publisher. */
+    Map<String, String> subscribers() {
+        return subscribers;
+    }
+
+    /** Returns the manager that one of the servers shows, without the name of a member. */
+    Optional<ServerManager> manager() {
+        return servers.stream()
+                .filter(ServerReply::answers)
+                .flatMap(server -> server.requireFacts().managedBy().stream())
+                .findFirst()
+                .map(ServerManager::anyMember);
+    }
+
+    /** True for a standby that is set to get its WAL only from an archive. */
+    boolean isFedFromArchive(ServerReply server) {
+        ReplayState replay = server.standby() ? server.requireFacts().replay() : ReplayState.NONE;
+        return replay.archive() && !replay.configured() && replay.stream() == null;
+    }
+
+    /** True if a server of this name or address was queried. */
+    boolean wasAsked(String name) {
+        return find(name).isPresent();
     }
 
     /** Returns the standbys to which the queried servers stream, and that were not queried, by the name of the sender. */
@@ -144,7 +198,9 @@ final class ClusterView {
                 && servers.stream()
                         .noneMatch(
                                 server -> !server.answers() && server.contact().up())
-                && standbys().stream().allMatch(standby -> standby.requireFacts().replay().stream() == null);
+                && standbys().stream()
+                        .allMatch(standby -> standby.requireFacts().replay().stream() == null
+                                || sender(standby).filter(ServerReply::standby).isPresent());
     }
 
     /** True if no server accepts writes, and one that is not ready may become the primary. */
@@ -219,6 +275,9 @@ final class ClusterView {
                     ServerFacts facts = server.facts();
                     if (facts == null) {
                         return links.containsKey(server.name());
+                    }
+                    if (isFedFromArchive(server)) {
+                        return divergence(server).isEmpty();
                     }
                     ReplayState.Stream stream = facts.replay().stream();
                     return facts.recovering()

@@ -21,6 +21,9 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
 
     private static final Pattern DEBIAN_FOLDER = Pattern.compile("/var/lib/postgresql/(\\d+)/");
 
+    private static final Pattern DEBIAN_CLUSTER = Pattern.compile("/var/lib/postgresql/(\\d+)/([^/]+)");
+    private static final Pattern RED_HAT_FOLDER = Pattern.compile("/var/lib/pgsql/(?:(\\d+)/)?data");
+
     @Override
     public Suggestion sql(Member server, String role, List<String> statements) {
         return Suggestion.of(
@@ -46,13 +49,61 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
         }
     }
 
+    /** A WAL sender does not count against {@code max_connections}, and runs SQL too. */
+    @Override
+    public Suggestion sqlWithoutConnection(Member server, String role, List<String> statements) {
+        String address = address(server.client(), role, server.client().getPath());
+        return Suggestion.of(
+                "psql %s%s", address + (address.contains("?") ? "&" : "?") + "replication=database", options(statements));
+    }
+
+    @Override
+    public Optional<Suggestion> generatedSql(Member server, String role, String query) {
+        Suggestion psql = sql(server, role, List.of());
+        return Optional.of(Suggestion.of("%s -XAtc %s | %s -f - -c %s", psql, query, psql, AdminSql.RELOAD));
+    }
+
     @Override
     public Suggestion start(Member server) {
-        return local(server)
-                ? Suggestion.of("sudo systemctl start postgresql")
-                : Suggestion.of(
-                        "ssh %s sudo systemctl start postgresql",
-                        server.client().getHost());
+        return on(server, Suggestion.of("sudo systemctl start postgresql"));
+    }
+
+    /** A server that is down does not tell its data directory, and a guess could hit that of the primary. */
+    @Override
+    public Suggestion startAsStandby(Member server) {
+        return Suggestion.of(
+                "create the empty file standby.signal in the data directory of %s, or it may start as a second primary; then: %s",
+                server.name(), start(server));
+    }
+
+    @Override
+    public Suggestion restart(Member server, String folder, String programs) {
+        Matcher debian = DEBIAN_CLUSTER.matcher(folder);
+        Matcher redHat = RED_HAT_FOLDER.matcher(folder);
+        if (debian.matches()) {
+            return on(server, Suggestion.of("sudo pg_ctlcluster %s %s restart", debian.group(1), debian.group(2)));
+        }
+        if (redHat.matches()) {
+            String unit = redHat.group(1) == null ? "postgresql" : "postgresql-" + redHat.group(1);
+            return on(server, Suggestion.of("sudo systemctl restart %s", unit));
+        }
+        return folder.isEmpty() || programs.isEmpty()
+                ? on(server, Suggestion.of("sudo systemctl restart postgresql"))
+                : on(
+                        server,
+                        Suggestion.of(
+                                "sudo -u postgres %s restart -D %s -l %s", programs + "/pg_ctl", folder, folder + "/server.log"));
+    }
+
+    /** Returns a command for a server's host. The remote shell splits it again, so that one with quotes needs another pair. */
+    static Suggestion on(Member server, Suggestion command) {
+        if (local(server)) {
+            return command;
+        }
+        String host = server.client().getHost();
+        return command.text().matches("[\\w @/.-]+")
+                ? Suggestion.of("ssh %s %s", host, command)
+                : Suggestion.of("ssh %s %s", host, command.text());
     }
 
     @Override
@@ -98,6 +149,6 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
 
     private static boolean local(Member server) {
         String host = server.client().getHost();
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
+        return host.equals("localhost") || host.equals("127.0.0.1") || host.equals("[::1]");
     }
 }

@@ -33,6 +33,11 @@ record LabCommands(ShellCommand up, BooleanSupplier faulty) implements OperatorC
     }
 
     @Override
+    public Suggestion restart(Member server, String folder, String programs) {
+        return restart();
+    }
+
+    @Override
     public Suggestion log(Member server, String file) {
         return faulty.getAsBoolean() ? restart() : Suggestion.of("muster lab logs %s", server.name());
     }

@@ -41,11 +41,45 @@ public interface OperatorCommands {
      */
     Suggestion sql(Member server, String role, List<String> statements);
 
+    /** Like {@link #sql}, for a server that may have no connection left even for a superuser. */
+    default Suggestion sqlWithoutConnection(Member server, String role, List<String> statements) {
+        return sql(server, role, statements);
+    }
+
+    /**
+     * Returns the command that runs the statement which a query returns, without showing it, and reloads the settings; empty if this kind of site
+     * has none.
+     */
+    default Optional<Suggestion> generatedSql(Member server, String role, String query) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the command that shows what the servers' manager knows; empty if they have none. It replaces every step that the manager would undo
+     * or work against.
+     */
+    default Optional<Suggestion> managerOverview() {
+        return Optional.empty();
+    }
+
     /** Returns the command that ends a split brain; empty if Muster cannot change these servers. */
     Optional<Suggestion> reconcile();
 
     /** Returns the command that starts a server which does not answer. */
     Suggestion start(Member server);
+
+    /** Like {@link #start}, for a server that may have been the primary before another one was promoted. */
+    default Suggestion startAsStandby(Member server) {
+        return start(server);
+    }
+
+    /**
+     * Returns the command that restarts a running server.
+     *
+     * @param folder the server's data directory; empty if unknown
+     * @param programs the folder of its programs; empty if unknown
+     */
+    Suggestion restart(Member server, String folder, String programs);
 
     /**
      * Returns the command that shows why a running server cannot stream.

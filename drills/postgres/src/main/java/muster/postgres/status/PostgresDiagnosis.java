@@ -12,9 +12,6 @@ import muster.postgres.wal.TimelineHistory;
 /** Derives the problems of a cluster from the servers' answers. Each problem names the step that changes it. */
 final class PostgresDiagnosis {
 
-    /** The longest normal wait of a commit for a synchronous standby. A longer wait means that the standby does not confirm. */
-    private static final double COMMIT_WAIT_LIMIT_SECONDS = 1;
-
     private final ClusterView cluster;
     private final OperatorCommands commands;
     private final ForkWal.Source wal;
@@ -30,11 +27,26 @@ final class PostgresDiagnosis {
      * Returns the findings, the most severe first.
      *
      * @param role the role that was used
-     * @param commands the commands to suggest
+     * @param site the commands to suggest
      * @param wal finds the WAL that pg_rewind needs
      */
-    static List<PostgresFinding> of(ClusterView cluster, String role, OperatorCommands commands, ForkWal.Source wal) {
+    static List<PostgresFinding> of(ClusterView cluster, String role, OperatorCommands site, ForkWal.Source wal) {
+        Optional<ServerManager> manager = cluster.manager();
+        // In pods, the objects of Kubernetes have shown the manager already.
+        OperatorCommands commands = site instanceof HostCommands hosts && manager.isPresent()
+                ? new ManagedHostCommands(hosts, cluster, manager.get())
+                : site;
         PostgresDiagnosis diagnosis = new PostgresDiagnosis(cluster, commands, wal);
+        if (commands instanceof ManagedHostCommands managed) {
+            diagnosis.findings.add(
+                    PostgresFinding.Kind.MANAGED,
+                    "%s manages these servers: start, promote and configure them only through it".formatted(managed.manager().title()));
+        }
+        cluster.subscribers()
+                .forEach((subscriber, publisher) -> diagnosis.findings.add(
+                        PostgresFinding.Kind.SUBSCRIBER,
+                        "%s is a logical subscriber of %s: it has only the published tables, and is no standby"
+                                .formatted(subscriber, publisher)));
         diagnosis.clusters();
         diagnosis.noPrimary();
         diagnosis.primaries();
@@ -81,7 +93,27 @@ final class PostgresDiagnosis {
         List<ServerReply> silent =
                 cluster.servers().stream().filter(server -> !server.answers()).toList();
         String message = "every server that answers is in recovery: nothing can be written";
-        if (silent.isEmpty()) {
+        Optional<String> upstream = Optional.ofNullable(best.requireFacts().replay().upstream())
+                .map(ReplayState.Upstream::sender)
+                .filter(sender -> commands instanceof HostCommands && !sender.isEmpty() && !cluster.wasAsked(sender));
+        Optional<Suggestion> manager = commands.managerOverview();
+        if (manager.isPresent()) {
+            findings.add(
+                    PostgresFinding.Kind.NO_PRIMARY,
+                    message + "; promote none by hand: their manager does, once it reaches its own store and a server that it trusts",
+                    manager.get());
+        } else if (silent.isEmpty() && upstream.isPresent()) {
+            findings.add(
+                    PostgresFinding.Kind.NO_PRIMARY,
+                    "%s; %s follows %s, which was not queried and may be the primary"
+                            .formatted(message, best.name(), upstream.get()),
+                    ReachDiagnosis.alsoQuery(cluster, upstream.get()));
+        } else if (silent.isEmpty() && cluster.isFedFromArchive(best)) {
+            findings.add(
+                    PostgresFinding.Kind.NO_PRIMARY,
+                    "%s; the primary that fills the archive of %s was not queried".formatted(message, best.name()),
+                    Suggestion.of("only if that primary is stopped for good: %s", sql(best, AdminSql.PROMOTE)));
+        } else if (silent.isEmpty()) {
             findings.add(
                     PostgresFinding.Kind.NO_PRIMARY,
                     "%s; %s has the most WAL, up to %s"
@@ -110,7 +142,7 @@ final class PostgresDiagnosis {
             splitBrain(primaries);
         }
         for (ServerReply primary : primaries) {
-            waits(primary);
+            new WriteDiagnosis(cluster, commands, findings).check(primary);
             List<String> lacks = primary.requireFacts().rewind().lacks();
             if (primaries.size() == 1 && !lacks.isEmpty()) {
                 findings.add(
@@ -145,7 +177,7 @@ final class PostgresDiagnosis {
                                                                         - at.lsn())))
                                                 .collect(Collectors.joining(" and "))))
                         .orElseGet(() -> "%s both accept writes; their timeline histories show no fork".formatted(who)),
-                commands.reconcile().orElseGet(() -> fence(primaries)));
+                commands.reconcile().orElseGet(() -> commands instanceof ManagedHostCommands managed ? managed.manager().endSplitBrain() : fence(primaries)));
         fork.ifPresent(at -> {
             checkRewind(primaries.getFirst(), primaries.getLast(), at);
             checkRewind(primaries.getLast(), primaries.getFirst(), at);
@@ -176,7 +208,7 @@ final class PostgresDiagnosis {
                                     primary.requireFacts().clients())
                             .thenComparing(primary -> primary.requireFacts().written(), Long::compareUnsigned))
                     .orElseThrow();
-            return sql(lesser, AdminSql.enable("default_transaction_read_only"), AdminSql.RELOAD);
+            return sql(lesser, AdminSql.set(AdminSql.READ_ONLY, "on"), AdminSql.RELOAD);
         }
         ServerReply kept = primaries.stream()
                 .filter(primary -> !primary.equals(fenced.get()))
@@ -190,44 +222,6 @@ final class PostgresDiagnosis {
         return Suggestion.of(
                 "save the rows that only %s has; then %s",
                 fenced.get().name(), rejoin.step(fenced.get(), kept, commands));
-    }
-
-    private void waits(ServerReply primary) {
-        ServerFacts facts = primary.requireFacts();
-        ServerFacts.Commits commits = facts.commits();
-        boolean nobody = facts.waitedFor().isEmpty();
-        String message;
-        if (commits.waiters() > 0 && (nobody || commits.longestWaitSeconds() > COMMIT_WAIT_LIMIT_SECONDS)) {
-            message = "%d %s at %s, the longest for %s s, for a standby that %s (synchronous_standby_names is %s)"
-                    .formatted(
-                            commits.waiters(),
-                            commits.waiters() == 1 ? "commit waits" : "commits wait",
-                            primary.name(),
-                            "%.1f".formatted(commits.longestWaitSeconds()),
-                            nobody ? "is not there" : "does not confirm",
-                            commits.synchronousNames());
-        } else if (commits.synchronous() && nobody && facts.monitors()) {
-            message =
-                    "every commit at %s will wait: no synchronous standby is connected (synchronous_standby_names is %s)"
-                            .formatted(primary.name(), commits.synchronousNames());
-        } else {
-            return;
-        }
-        Optional<ServerReply> missing = cluster.servers().stream()
-                .filter(server -> server.standby() || server.contact() == Reachability.NO_ANSWER)
-                .filter(server -> cluster.link(server).isEmpty())
-                .findFirst();
-        if (missing.isPresent()) {
-            // The standby's own finding has the step that ends the wait without a loss of safety.
-            findings.add(
-                    PostgresFinding.Kind.COMMITS_WAIT,
-                    "%s; %s does not follow".formatted(message, missing.get().name()));
-        } else {
-            findings.add(
-                    PostgresFinding.Kind.COMMITS_WAIT,
-                    message,
-                    sql(primary, AdminSql.WAIT_FOR_NO_STANDBY, AdminSql.RELOAD));
-        }
     }
 
     private Suggestion sql(ServerReply server, String... statements) {

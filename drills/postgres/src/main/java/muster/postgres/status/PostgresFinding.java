@@ -42,6 +42,10 @@ public record PostgresFinding(
         DIFFERENT_CLUSTERS("DIFFERENT CLUSTERS"),
         /** Servers answer, but none accepts writes. */
         NO_PRIMARY("NO PRIMARY"),
+        /** The only primary refuses writes by a setting. */
+        READ_ONLY("READ-ONLY"),
+        /** The primary has no connection left for ordinary roles. */
+        NO_CONNECTION("NO CONNECTION LEFT"),
         /** Commits wait for a synchronous standby that is missing or does not confirm. */
         COMMITS_WAIT("COMMITS WAIT"),
         /** A standby has WAL that the primary does not have. It shows data of another branch, and cannot follow until it is rewound. */
@@ -58,6 +62,10 @@ public record PostgresFinding(
         SLOT("degraded"),
         /** A replication slot that no standby uses retains WAL without limit. */
         WAL_RETAINED("degraded"),
+        /** WAL that cannot be archived fills the disk. */
+        NOT_ARCHIVED("degraded"),
+        /** The transaction IDs will soon be used up. */
+        WRAPAROUND("degraded"),
         /** A standby receives WAL, but its replay is paused. */
         REPLAY_PAUSED("degraded"),
         /** A standby receives WAL, but does not replay it. */
@@ -68,10 +76,16 @@ public record PostgresFinding(
         POOLER("healthy, but not all checked", Severity.NOT_CHECKED),
         /** The primary is not among the queried servers, or not all streams are visible. */
         NOT_ASKED("healthy, but not all checked", Severity.NOT_CHECKED),
+        /** Something grows towards a limit at which writes stop. */
+        NEAR_LIMIT("healthy, near a limit", Severity.NOTE),
         /** {@code pg_rewind} would refuse to run, now or after the next failover. */
         NO_REWIND("healthy, cannot rewind", Severity.NOTE),
         /** A standby replays WAL later on purpose. */
         REPLAY_DELAYED("healthy", Severity.NOTE),
+        /** A manager such as Patroni controls the servers. */
+        MANAGED("healthy", Severity.NOTE),
+        /** A server of another cluster receives changes by logical replication. */
+        SUBSCRIBER("healthy", Severity.NOTE),
         /** Several addresses lead to one server. */
         SAME_SERVER("healthy", Severity.NOTE),
         /** A standby runs, but serves no reads. */

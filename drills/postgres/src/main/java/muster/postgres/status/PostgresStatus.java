@@ -43,7 +43,7 @@ public record PostgresStatus(
      * @param server the server's name
      * @param endpoint the address that was queried
      * @param answers true if the server answered
-     * @param state "primary", "standby", or why the server did not answer
+     * @param state "primary", "standby", "subscriber", or why the server did not answer
      * @param systemIdentifier the system identifier of its cluster
      * @param timeline its current timeline
      * @param lsn the LSN up to which a primary has written, or a standby has replayed

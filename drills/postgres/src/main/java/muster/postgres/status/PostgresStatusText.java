@@ -21,7 +21,9 @@ final class PostgresStatusText {
      * @param promoter what promotes a standby after the primary is lost; empty if a person does
      */
     PostgresStatusText(ClusterView cluster, List<PostgresFinding> findings, String promoter) {
-        this.promoter = promoter;
+        this.promoter = promoter.isEmpty() && findings.stream().anyMatch(finding -> finding.kind() == PostgresFinding.Kind.MANAGED)
+                ? cluster.manager().orElseThrow().title() + ", unless it is paused,"
+                : promoter;
         this.cluster = cluster;
         this.findings = findings;
         this.primaries = cluster.primaries();
@@ -81,10 +83,44 @@ final class PostgresStatusText {
                                 standby.name(),
                                 standby.address().isEmpty() ? "" : " at " + standby.address(),
                                 sender))));
+        for (ServerReply server : cluster.servers()) {
+            otherReceivers(server).forEach(receiver -> parts.add("%s from %s".formatted(describe(receiver), server.name())));
+        }
         return parts.isEmpty() ? "no standby answers" : String.join("; ", parts);
     }
 
+    private static List<ServerFacts.Standby> otherReceivers(ServerReply server) {
+        return server.answers()
+                ? server.requireFacts().standbys().stream()
+                        .filter(receiver -> receiver.kind() != ServerFacts.Receiver.STANDBY)
+                        .toList()
+                : List.of();
+    }
+
+    private static String describe(ServerFacts.Standby receiver) {
+        return switch (receiver.kind()) {
+            case STANDBY -> receiver.name();
+            case SUBSCRIBER -> "the logical subscriber " + receiver.name();
+            case ARCHIVER -> receiver.name() + ", which only stores WAL,";
+        };
+    }
+
+    /** Returns the name of a receiver among the queried servers, or else its own. */
+    private String name(ServerFacts.Standby receiver) {
+        return cluster.servers().stream()
+                .filter(server -> cluster.link(server)
+                        .filter(link -> link.standby().equals(receiver))
+                        .isPresent())
+                .map(ServerReply::name)
+                .findFirst()
+                .orElse(receiver.name());
+    }
+
     private String stream(ServerReply standby) {
+        if (cluster.isFedFromArchive(standby)) {
+            return "%s from the WAL archive, replayed %s"
+                    .formatted(standby.name(), Lsn.format(standby.requireFacts().replayed()));
+        }
         ServerFacts facts = standby.requireFacts();
         ReplayState.Stream stream = facts.replay().stream();
         String slot = facts.replay().slotWanted();
@@ -102,10 +138,10 @@ final class PostgresStatusText {
         if (primaries.isEmpty()) {
             return "none: no primary answers";
         }
-        return primaries.stream().map(PostgresStatusText::commits).collect(Collectors.joining("; "));
+        return primaries.stream().map(this::commits).collect(Collectors.joining("; "));
     }
 
-    private static String commits(ServerReply primary) {
+    private String commits(ServerReply primary) {
         ServerFacts facts = primary.requireFacts();
         ServerFacts.Commits commits = facts.commits();
         if (commits.level().equals("off")) {
@@ -122,12 +158,22 @@ final class PostgresStatusText {
         return "at %s wait for %s (%s); %s"
                 .formatted(
                         primary.name(),
-                        facts.waitedFor().isEmpty() ? commits.synchronousNames() : String.join(", ", facts.waitedFor()),
+                        awaited(facts),
                         "synchronous_commit is " + commits.level(),
                         commits.waiters() == 0
                                 ? "none waits now"
                                 : "%d wait now, the longest for %.1f s"
                                         .formatted(commits.waiters(), commits.longestWaitSeconds()));
+    }
+
+    private String awaited(ServerFacts facts) {
+        SynchronousStandbys wanted = facts.commits().wanted();
+        List<String> connected = facts.waitedFor().stream().map(this::name).toList();
+        if (connected.size() < wanted.count()) {
+            return facts.commits().synchronousNames();
+        }
+        String names = String.join(", ", connected);
+        return connected.size() == wanted.count() ? names : "any %d of %s".formatted(wanted.count(), names);
     }
 
     String tolerates() {
@@ -149,13 +195,24 @@ final class PostgresStatusText {
         String promoted = promoter.isEmpty()
                 ? "the loss of %s, if %s is promoted by hand".formatted(primary, standbys)
                 : "the loss of %s: %s promotes %s by itself".formatted(primary, promoter, standbys);
-        List<String> waitedFor = facts.waitedFor();
+        if (cluster.followers().stream().allMatch(cluster::isFedFromArchive)) {
+            return promoted + "; it is fed from the archive, so a failover loses the commits that are not archived yet";
+        }
+        List<String> waitedFor = facts.waitedFor().stream()
+                .filter(receiver -> receiver.kind() == ServerFacts.Receiver.STANDBY)
+                .map(this::name)
+                .toList();
+        SynchronousStandbys wanted = facts.commits().wanted();
         if (!facts.commits().synchronous() || waitedFor.isEmpty()) {
             return promoted + "; commits do not wait for a standby, so a failover can lose the latest commits";
         }
         if (!promoter.isEmpty()) {
             // The promoter selects the standby by its own rules. Patroni selects one that commits wait for.
             promoted = "the loss of %s: %s promotes a standby by itself".formatted(primary, promoter);
+        }
+        if (facts.waitedFor().size() > wanted.count()) {
+            return "%s; each commit is on any %d of %s, so only the one with the most WAL has every acknowledged commit: compare them first"
+                    .formatted(promoted, wanted.count(), facts.waitedFor().stream().map(this::name).collect(Collectors.joining(", ")));
         }
         boolean all = waitedFor.containsAll(names);
         return "%s; %s every acknowledged commit%s"
@@ -174,6 +231,10 @@ final class PostgresStatusText {
                 || cluster.servers().stream()
                         .anyMatch(
                                 server -> !server.answers() && server.contact().up());
+        if (!hidden && !otherReceivers(primary).isEmpty()) {
+            return "no loss: %s has no standby; %s cannot be promoted"
+                    .formatted(primary.name(), otherReceivers(primary).stream().map(PostgresStatusText::describe).collect(Collectors.joining(" and ")));
+        }
         return hidden
                 ? "unknown: not every server could be checked"
                 : "no loss: %s is the only server, and its data has no replica".formatted(primary.name());

@@ -44,10 +44,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                                 Suggestion.of(
                                         "check that listen_addresses and the firewall allow this machine on port %d",
                                         reply.server().client().getPort())),
-                        () -> findings.add(
-                                PostgresFinding.Kind.SERVER_DOWN,
-                                "%s: %s".formatted(name, failure.message()),
-                                Objects.requireNonNullElseGet(failure.remedy(), () -> commands.start(reply.server()))));
+                        () -> down(reply, failure));
             case NOT_READY -> notReady(reply, failure.message(), sender);
             case FULL -> full(reply, failure.message());
             case FAILS ->
@@ -72,6 +69,28 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                                 .formatted(name, failure.message()),
                         failure);
         }
+    }
+
+    private void down(ServerReply reply, ServerFailure failure) {
+        // Without standby.signal, a former primary starts as a second one.
+        boolean failedOver = cluster.primaries().stream().anyMatch(primary -> primary.requireFacts().timeline() > 1);
+        Suggestion start = failedOver ? commands.startAsStandby(reply.server()) : commands.start(reply.server());
+        findings.add(
+                PostgresFinding.Kind.SERVER_DOWN,
+                "%s: %s".formatted(reply.name(), failure.message()),
+                Objects.requireNonNullElse(failure.remedy(), start));
+    }
+
+    /** Returns the command that queries the same servers and one more. */
+    static Suggestion alsoQuery(ClusterView cluster, String address) {
+        return Suggestion.of(
+                "muster status --servers %s",
+                Stream.concat(
+                                cluster.replies().stream()
+                                        .filter(reply -> reply.contact() != Reachability.POOLER)
+                                        .map(reply -> reply.server().client().toString()),
+                                Stream.of("postgresql://" + address))
+                        .collect(Collectors.joining(",")));
     }
 
     private void add(PostgresFinding.Kind kind, String message, ServerFailure failure) {
@@ -138,15 +157,15 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             return;
         }
         // Only a primary accepts the statement, and its standbys receive the change.
-        ServerReply target = cluster.primaries().stream().findFirst().orElse(servers.getFirst());
+        String grant = AdminSql.allowMonitoring(role);
         findings.add(
                 PostgresFinding.Kind.NOT_ASKED,
                 "role %s is not a member of pg_monitor: %s hide their replication status from it"
                         .formatted(role, servers.stream().map(ServerReply::name).collect(Collectors.joining(", "))),
-                commands.sql(
-                        target.server(),
-                        target.requireFacts().identity().superuser(),
-                        List.of(AdminSql.allowMonitoring(role))));
+                cluster.primaries().stream()
+                        .findFirst()
+                        .map(primary -> commands.sql(primary.server(), primary.requireFacts().identity().superuser(), List.of(grant)))
+                        .orElseGet(() -> Suggestion.of("on the primary, as a superuser: psql -c %s", grant)));
     }
 
     /** Reports a primary that only the standbys know. */
@@ -157,15 +176,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             if (stream == null || cluster.sender(standby).isPresent()) {
                 continue;
             }
-            Suggestion all = Suggestion.of(
-                    "muster status --servers %s",
-                    Stream.concat(
-                                    cluster.replies().stream()
-                                            .filter(reply -> reply.contact() != Reachability.POOLER)
-                                            .map(reply ->
-                                                    reply.server().client().toString()),
-                                    Stream.of("postgresql://" + stream.sender()))
-                            .collect(Collectors.joining(",")));
+            Suggestion all = alsoQuery(cluster, stream.sender());
             Optional<ServerReply> primary = cluster.primaryOf(facts);
             if (primary.isEmpty() && cluster.primaries().isEmpty()) {
                 findings.add(

@@ -1,5 +1,11 @@
 package muster.postgres.status;
 
+import muster.postgres.connection.ConnectionString;
+import muster.postgres.ServerNames;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -15,13 +21,24 @@ final class ReplayQuery {
     /** Longer than the replay of any usual record. */
     private static final Duration WATCHED = Duration.ofSeconds(1);
 
+    private static final int USUAL_PORT = 5432;
     private static final Duration PERIOD = Duration.ofMillis(50);
 
     private static final String SETTINGS = """
             SELECT current_setting('primary_slot_name') AS slot, pg_is_wal_replay_paused() AS paused,
                 (SELECT setting::bigint FROM pg_settings WHERE name = 'recovery_min_apply_delay') AS delay_millis,
-                (SELECT setting <> '' FROM pg_settings WHERE name = 'primary_conninfo') AS configured,
+                (SELECT setting FROM pg_settings WHERE name = 'primary_conninfo') AS upstream,
+                (SELECT min(name) FROM pg_settings WHERE setting <> '' AND name ~ '^recovery_target(_(lsn|name|time|xid))?$') AS target,
+                has_function_privilege('pg_read_binary_file(text)', 'EXECUTE') AS reads_files,
                 (SELECT setting <> '' FROM pg_settings WHERE name = 'restore_command') AS archive""";
+
+    private static final String CONTROL_FILE = "SELECT pg_read_binary_file('global/pg_control')";
+
+    /** The value of {@code floatFormat}, by which the fields before it are found in the control file of any version. */
+    private static final double FLOAT_FORMAT = 1234567.0;
+
+    /** The distance from {@code MaxConnections} to {@code floatFormat} (PostgreSQL's {@code pg_control.h}). */
+    private static final int SIZES_BEFORE_FORMAT = 28;
 
     private static final String REPLAYED = "SELECT pg_last_wal_replay_lsn()";
 
@@ -48,22 +65,61 @@ final class ReplayQuery {
      * @param received the LSN up to which it has received WAL
      * @param replayed the LSN up to which it has replayed WAL
      */
-    static ReplayState ask(Statement statement, ReplayState.@Nullable Stream stream, long received, long replayed)
+    static ReplayState ask(Statement statement, ReplayState.@Nullable Stream stream, long received, long replayed, ServerNames names)
             throws SQLException {
         ReplayState replay;
+        boolean readsFiles;
         try (ResultSet row = statement.executeQuery(SETTINGS)) {
             row.next();
             replay = new ReplayState(
                     stream,
                     Objects.requireNonNullElse(row.getString("slot"), ""),
-                    row.getBoolean("configured"),
+                    upstream(Objects.requireNonNullElse(row.getString("upstream"), ""), names),
                     row.getBoolean("archive"),
-                    row.getBoolean("paused"),
+                    row.getBoolean("paused") ? new ReplayState.Pause(Objects.requireNonNullElse(row.getString("target"), ""), Map.of()) : null,
                     row.getLong("delay_millis") / 1e3,
                     null);
+            readsFiles = row.getBoolean("reads_files");
         }
-        boolean mustProgress = received > replayed && !replay.paused() && replay.delaySeconds() == 0;
+        ReplayState.Pause pause = replay.pause();
+        if (pause != null) {
+            return readsFiles ? replay.paused(new ReplayState.Pause(pause.target(), required(statement))) : replay;
+        }
+        boolean mustProgress = received > replayed && replay.delaySeconds() == 0;
         return mustProgress && isStalled(statement, replayed) ? replay.stalled(stall(statement)) : replay;
+    }
+
+    private static ReplayState.@Nullable Upstream upstream(String setting, ServerNames names) {
+        if (setting.isEmpty()) {
+            return null;
+        }
+        if (setting.matches("postgres(ql)?://.*")) {
+            return new ReplayState.Upstream("", "", setting.contains("?") ? "&" : "?");
+        }
+        ConnectionString login = ConnectionString.parse(setting).orElse(ConnectionString.empty());
+        String host = login.get("host");
+        String port = login.get("port");
+        boolean single = host.matches("[A-Za-z0-9][\\w.-]*") && port.matches("\\d{0,5}");
+        return new ReplayState.Upstream(
+                single ? names.at(host, port.isEmpty() ? USUAL_PORT : Integer.parseInt(port)) : "",
+                login.get("application_name"),
+                " ");
+    }
+
+    /** The primary may have lowered a setting again, so that only the standby's control file has the value at which it paused. */
+    private static Map<String, Integer> required(Statement statement) throws SQLException {
+        Map<String, Integer> required = new HashMap<>();
+        try (ResultSet row = statement.executeQuery(CONTROL_FILE)) {
+            row.next();
+            ByteBuffer control = ByteBuffer.wrap(row.getBytes(1)).order(ByteOrder.LITTLE_ENDIAN);
+            for (int at = 4 * Double.BYTES; at + Double.BYTES <= control.limit() && required.isEmpty(); at += Double.BYTES) {
+                if (control.getDouble(at) == FLOAT_FORMAT) {
+                    control.position(at - SIZES_BEFORE_FORMAT);
+                    ServerLimits.SHARED_SIZES.forEach(name -> required.put(name, control.getInt()));
+                }
+            }
+        }
+        return required;
     }
 
     private static boolean isStalled(Statement statement, long replayed) throws SQLException {

@@ -1,5 +1,6 @@
 package muster.postgres.status;
 
+import java.util.Optional;
 import java.util.List;
 import muster.engine.command.ForeignText;
 import muster.postgres.wal.TimelineHistory;
@@ -19,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param replay how a standby obtains and replays WAL
  * @param commits how commits wait
  * @param clients the number of client sessions, without Muster's own
- * @param standbys the standbys that stream from this server
+ * @param standbys what streams from this server: standbys, and other receivers of WAL
  * @param slots its replication slots
  * @param rewind the prerequisites of pg_rewind
+ * @param limits what can stop its writes
+ * @param subscriptions the slots from which it receives changes by logical replication
+ * @param manager what manages it; null if nothing is known to
  */
 record ServerFacts(
         ServerIdentity identity,
@@ -37,13 +41,17 @@ record ServerFacts(
         int clients,
         List<Standby> standbys,
         List<Slot> slots,
-        RewindCheck rewind) {
+        RewindCheck rewind,
+ ServerLimits limits,
+ List<String> subscriptions,
+ @Nullable ServerManager manager) {
 
     /** Replaces line breaks in the server's texts, so that each fits on one line. */
     ServerFacts {
         version = ForeignText.line(version);
         standbys = List.copyOf(standbys);
         slots = List.copyOf(slots);
+        subscriptions = List.copyOf(subscriptions);
     }
 
     /**
@@ -61,15 +69,30 @@ record ServerFacts(
             synchronousNames = ForeignText.line(synchronousNames);
         }
 
+        SynchronousStandbys wanted() {
+            return SynchronousStandbys.parse(synchronousNames);
+        }
+
         /** True if commits also wait for another server. */
         boolean synchronous() {
             return !synchronousNames.isEmpty() && !level.equals("local") && !level.equals("off");
         }
     }
 
+    /** What a receiver of WAL does with it. */
+    enum Receiver {
+        /** It replays the WAL, and can be promoted. */
+        STANDBY,
+        /** It receives decoded changes of some tables. */
+        SUBSCRIBER,
+        /** It only stores the WAL, as pg_receivewal does. */
+        ARCHIVER
+    }
+
     /**
-     * A standby, as its sender reports it.
+     * A standby or another receiver of WAL, as its sender reports it.
      *
+     * @param kind what it does with the WAL
      * @param name its {@code application_name}
      * @param address its IP address; empty if it connects through a socket
      * @param slot the replication slot that it uses; empty if none
@@ -79,6 +102,7 @@ record ServerFacts(
      * @param wordSeconds the time since the standby's last report
      */
     record Standby(
+ Receiver kind,
             String name,
             String address,
             String slot,
@@ -132,19 +156,22 @@ record ServerFacts(
                 clients,
                 standbys,
                 slots,
-                rewind);
+                rewind, limits, subscriptions, manager);
+    }
+
+    Optional<ServerManager> managedBy() {
+        return Optional.ofNullable(manager);
     }
 
     int timeline() {
         return ancestry.timeline();
     }
 
-    /** Returns the standbys that commits wait for. */
-    List<String> waitedFor() {
+    /** Returns the receivers that commits wait for. */
+    List<Standby> waitedFor() {
         return standbys.stream()
                 .filter(standby -> standby.syncState().equals("sync")
                         || standby.syncState().equals("quorum"))
-                .map(Standby::name)
                 .toList();
     }
 }

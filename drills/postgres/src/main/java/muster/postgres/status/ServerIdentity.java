@@ -12,9 +12,10 @@ import muster.engine.command.ForeignText;
  * @param clusterName {@code cluster_name}, which a standby uses as its {@code application_name} by default
  * @param superuser a role that may change the server
  * @param log the path of its log file; empty if it does not write one itself
+ * @param programs the folder of its programs; empty if the role may not read it
  */
 record ServerIdentity(
-        String system, long started, int port, String folder, String clusterName, String superuser, String log) {
+        String system, long started, int port, String folder, String clusterName, String superuser, String log, String programs) {
 
     /** Replaces line breaks in the server's texts, so that each fits on one line. */
     ServerIdentity {
@@ -22,6 +23,7 @@ record ServerIdentity(
         clusterName = ForeignText.line(clusterName);
         superuser = ForeignText.line(superuser);
         log = ForeignText.line(log);
+        programs = ForeignText.line(programs);
     }
 
     /** True if this is the same process, so that both answers come from one server. */

@@ -33,7 +33,9 @@ final class ServerQuery {
                 current_setting('data_checksums') = 'on' AS checksums,
                 current_setting('full_page_writes') = 'on' AS full_page_writes,
                 (SELECT setting::bigint FROM pg_settings WHERE name = 'wal_segment_size') AS segment_bytes,
-                (SELECT reset_val = 'on' FROM pg_settings WHERE name = 'default_transaction_read_only') AS read_only,
+                (SELECT reset_val = 'on' AND source NOT IN ('user', 'database user') FROM pg_settings
+                    WHERE name = 'default_transaction_read_only') AS read_only,
+                (SELECT string_agg(subslotname, ' ') FROM pg_subscription) AS subscriptions,
                 pg_has_role('pg_read_all_stats', 'USAGE') AS monitors,
                 (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint AS started,
                 current_setting('port')::integer AS port,
@@ -48,13 +50,16 @@ final class ServerQuery {
                         AND application_name !~ '^muster (scout|look|admin)$') AS clients
                 FROM pg_stat_activity) a""";
 
-    /** Leaves out subscribers of logical replication, and pg_receivewal, which replays nothing. */
+    /** A program that only stores WAL reports what it has written, and never what it has replayed. */
     private static final String STANDBYS = """
             SELECT r.application_name, host(r.client_addr) AS address, s.slot_name, r.sync_state,
-                extract(epoch FROM r.replay_lag) AS lag, extract(epoch FROM now() - r.reply_time) AS reply_age
+                extract(epoch FROM r.replay_lag) AS lag, extract(epoch FROM now() - r.reply_time) AS reply_age,
+                CASE WHEN s.slot_type = 'logical' THEN 'SUBSCRIBER'
+                    WHEN r.application_name IN ('pg_receivewal', 'barman_receive_wal', 'pg_basebackup')
+                        OR (r.replay_lsn IS NULL AND r.write_lsn IS NOT NULL) THEN 'ARCHIVER'
+                    ELSE 'STANDBY' END AS kind
             FROM pg_stat_replication r LEFT JOIN pg_replication_slots s ON s.active_pid = r.pid
-            WHERE r.state IN ('streaming', 'catchup') AND s.slot_type IS DISTINCT FROM 'logical'
-                AND r.application_name <> 'pg_receivewal'
+            WHERE r.state IN ('streaming', 'catchup')
             ORDER BY r.application_name, r.pid""";
 
     /** Without the slot, the server keeps {@code wal_keep_size}, and the segment that it writes. */
@@ -71,6 +76,10 @@ final class ServerQuery {
             "SELECT min(substr(name, 9)) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'";
 
     private static final String LOG_FILE = "SELECT pg_current_logfile()";
+    private static final String PROGRAMS = "SELECT setting FROM pg_config WHERE name = 'BINDIR'";
+    private static final String UNARCHIVED = """
+            SELECT count(*) FROM pg_ls_archive_statusdir()
+            WHERE name ~ '^[0-9A-F]{24}[.]ready$' AND current_setting('archive_mode') <> 'off'""";
 
     private final Statement statement;
     private final ServerNames names;
@@ -105,12 +114,15 @@ final class ServerQuery {
         List<ServerFacts.Slot> slots = slots();
         String oldest = permitted(OLDEST_LOG);
         String log = permitted(LOG_FILE);
+        String programs = Objects.requireNonNullElse(permitted(PROGRAMS), "");
+        ServerLimits limits = ServerLimits.ask(statement, Long.parseLong(Objects.requireNonNullElse(permitted(UNARCHIVED), "0")));
+        ServerManager manager = ServerManager.find(statement, ServerManager.Processes.UNKNOWN).orElse(null);
         ServerFacts facts;
         try (ResultSet row = statement.executeQuery(STATE)) {
             row.next();
             boolean recovering = row.getBoolean("recovering");
             facts = new ServerFacts(
-                    identity(system, row, log),
+                    identity(system, row, log, programs),
                     text(row, "version").split(" ", 2)[0],
                     row.getBoolean("monitors"),
                     recovering,
@@ -118,7 +130,7 @@ final class ServerQuery {
                     ancestry,
                     lsn(row.getString("written")),
                     lsn(row.getString("replayed")),
-                    recovering ? new ReplayState(stream(row), "", false, false, false, 0, null) : ReplayState.NONE,
+                    recovering ? new ReplayState(stream(row), "", null, false, null, 0, null) : ReplayState.NONE,
                     new ServerFacts.Commits(
                             row.getInt("waiters"),
                             row.getDouble("longest"),
@@ -131,14 +143,15 @@ final class ServerQuery {
                             row.getBoolean("hints_logged"),
                             row.getBoolean("checksums"),
                             row.getBoolean("full_page_writes"),
-                            oldest == null ? null : beginning(oldest, row.getLong("segment_bytes"))));
+                            oldest == null ? null : beginning(oldest, row.getLong("segment_bytes"))),
+ limits, List.of(text(row, "subscriptions").split(" ")), manager);
         }
         return facts.recovering()
-                ? facts.with(ReplayQuery.ask(statement, facts.replay().stream(), facts.written(), facts.replayed()))
+                ? facts.with(ReplayQuery.ask(statement, facts.replay().stream(), facts.written(), facts.replayed(), names))
                 : facts;
     }
 
-    private static ServerIdentity identity(String system, ResultSet row, @Nullable String log) throws SQLException {
+    private static ServerIdentity identity(String system, ResultSet row, @Nullable String log, String programs) throws SQLException {
         String folder = text(row, "folder");
         String file = Objects.requireNonNullElse(log, "");
         return new ServerIdentity(
@@ -148,7 +161,7 @@ final class ServerQuery {
                 folder,
                 text(row, "cluster_name"),
                 text(row, "superuser"),
-                file.isEmpty() || file.startsWith("/") ? file : folder + "/" + file);
+                file.isEmpty() || file.startsWith("/") ? file : folder + "/" + file, programs);
     }
 
     private String history(int timeline) throws SQLException {
@@ -173,6 +186,7 @@ final class ServerQuery {
         try (ResultSet row = statement.executeQuery(STANDBYS)) {
             while (row.next()) {
                 standbys.add(new ServerFacts.Standby(
+ServerFacts.Receiver.valueOf(text(row, "kind")),
                         text(row, "application_name"),
                         text(row, "address"),
                         text(row, "slot_name"),

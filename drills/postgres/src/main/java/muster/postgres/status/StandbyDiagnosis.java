@@ -1,5 +1,6 @@
 package muster.postgres.status;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.command.Suggestion;
@@ -88,7 +89,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                     commands.rebuild(standby.server(), facts.identity().folder(), source(primary.orElseThrow())));
             return;
         }
-        if (replay.archive() && !replay.configured()) {
+        if (cluster.isFedFromArchive(standby)) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_DELAYED,
                     "%s replays WAL from its archive, not from a stream".formatted(standby.name()));
@@ -101,6 +102,8 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                     PostgresFinding.Kind.ZOMBIE_STANDBY,
                     message + " (primary_conninfo is empty)",
                     follow(standby, primary.get()));
+        } else if (primary.isPresent() && followsSilentServer(replay)) {
+            findings.add(PostgresFinding.Kind.ZOMBIE_STANDBY, message + " (its upstream server is down)", follow(standby, primary.get()));
         } else if (primary.isPresent() && SlotDiagnosis.lacks(primary.get(), replay.slotWanted())) {
             findings.add(PostgresFinding.Kind.ZOMBIE_STANDBY, message);
         } else {
@@ -111,15 +114,23 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         }
     }
 
+    /** After a failover, the other standbys still ask the former primary. */
+    private boolean followsSilentServer(ReplayState replay) {
+        ReplayState.Upstream upstream = replay.upstream();
+        return commands instanceof HostCommands
+                && upstream != null
+                && cluster.servers().stream()
+                        .anyMatch(server -> server.contact() == Reachability.NO_ANSWER && server.name().equals(upstream.sender()));
+    }
+
     private void replay(ServerReply standby, ServerFacts facts) {
         ReplayState replay = facts.replay();
         String behind = ByteSize.describe(facts.written() - facts.replayed());
-        if (replay.paused()) {
-            findings.add(
-                    PostgresFinding.Kind.REPLAY_PAUSED,
+        ReplayState.Pause pause = replay.pause();
+        if (pause != null) {
+            new PauseDiagnosis(cluster, commands, findings).explain(standby, pause,
                     "%s has paused its replay: its reads become stale, %s behind what it received"
-                            .formatted(standby.name(), behind),
-                    sql(standby, AdminSql.RESUME_REPLAY));
+                            .formatted(standby.name(), behind));
         } else if (replay.delaySeconds() > 0) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_DELAYED,
@@ -144,12 +155,13 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
     }
 
     private Suggestion follow(ServerReply standby, ServerReply primary) {
-        return sql(
-                standby,
-                AdminSql.follow(
-                        primary.server().client(),
-                        primary.requireFacts().identity().superuser()),
-                AdminSql.RELOAD);
+        URI address = primary.server().client();
+        String role = primary.requireFacts().identity().superuser();
+        return commands.managerOverview()
+                .or(() -> Optional.ofNullable(standby.requireFacts().replay().upstream())
+                        .flatMap(upstream -> commands.generatedSql(
+                                standby.server(), role, AdminSql.followWithItsLogin(address, upstream.separator()))))
+                .orElseGet(() -> sql(standby, AdminSql.follow(address, role), AdminSql.RELOAD));
     }
 
     private static String source(ServerReply primary) {

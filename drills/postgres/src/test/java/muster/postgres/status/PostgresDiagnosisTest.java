@@ -1,5 +1,7 @@
 package muster.postgres.status;
 
+import muster.engine.history.Member;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -176,6 +178,37 @@ class PostgresDiagnosisTest {
                         tuple(PostgresFinding.Kind.SERVER_DOWN, "ssh 10.0.0.2 sudo systemctl start postgresql"),
                         tuple(PostgresFinding.Kind.WAL_RETAINED, null));
         assertThat(only(primary).next()).contains("SELECT pg_drop_replication_slot('b')");
+    }
+
+    @Test
+    void transactionIdAge_isANoteAndLaterAProblem() {
+        assertThat(diagnose(TestReply.primary(A).withTransactionAge(210_000_000).answer())).isEmpty();
+        assertThat(only(TestReply.primary(A).withTransactionAge(500_000_000).answer())).satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo(PostgresFinding.Kind.NEAR_LIMIT);
+            assertThat(finding.message()).contains("shop", "500000000", "2144000000");
+        });
+        assertThat(only(TestReply.primary(A).withTransactionAge(1_700_000_000).answer()).kind())
+                .isEqualTo(PostgresFinding.Kind.WRAPAROUND);
+    }
+
+    @Test
+    void readOnlyPrimary_staysFencedWhileAnotherServerIsSilent() {
+        assertThat(diagnose(TestReply.primary(A).readOnly().answer(), TestReply.failed(B, Reachability.NO_ANSWER, "no answer")))
+                .first()
+                .extracting(PostgresFinding::kind, PostgresFinding::next)
+                .containsExactly(PostgresFinding.Kind.READ_ONLY, null);
+    }
+
+    @Test
+    void restart_usesTheWayOfTheServersPackage() {
+        Member server = TestReply.primary(A).answer().server();
+
+        assertThat(Stream.of("/var/lib/postgresql/15/main", "/var/lib/pgsql/16/data", "/srv/my data"))
+                .map(folder -> OperatorCommands.hosts().restart(server, folder, "/opt/bin").text())
+                .satisfiesExactly(
+                        step -> assertThat(step).isEqualTo("ssh 10.0.0.1 sudo pg_ctlcluster 15 main restart"),
+                        step -> assertThat(step).isEqualTo("ssh 10.0.0.1 sudo systemctl restart postgresql-16"),
+                        step -> assertThat(step).contains("/opt/bin/pg_ctl restart -D '/srv/my data'"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package muster.postgres.status;
 
+import java.util.Map;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
@@ -22,6 +23,7 @@ final class TestReply {
     private ReplayState.@Nullable Stream stream;
     private ServerFacts.Commits commits = new ServerFacts.Commits(0, 0, "", "on");
     private List<ServerFacts.Standby> standbys = List.of();
+    private ServerLimits limits = new ServerLimits(new ServerLimits.Connections(0, 97, 100), new ServerLimits.TransactionAge("", 0, 200_000_000), new ServerLimits.Archive(0, 1L << 30, false), "", Map.of(), List.of());
     private List<ServerFacts.Slot> slots = List.of();
 
     private TestReply(String address) {
@@ -77,7 +79,7 @@ final class TestReply {
 
     TestReply streamingTo(String... addresses) {
         standbys = List.of(addresses).stream()
-                .map(each -> new ServerFacts.Standby("walreceiver", each, "", "async", null, 0.1))
+                .map(each -> new ServerFacts.Standby(ServerFacts.Receiver.STANDBY, "walreceiver", each, "", "async", null, 0.1))
                 .toList();
         return this;
     }
@@ -87,9 +89,15 @@ final class TestReply {
         return this;
     }
 
+    TestReply withTransactionAge(long age) {
+        limits = new ServerLimits(
+                limits.connections(), new ServerLimits.TransactionAge("shop", age, 200_000_000), limits.archive(), "", Map.of(), List.of());
+        return this;
+    }
+
     ServerReply answer() {
         ServerFacts facts = new ServerFacts(
-                new ServerIdentity("7", address.hashCode(), 5432, "/data", "", "postgres", ""),
+                new ServerIdentity("7", address.hashCode(), 5432, "/data", "", "postgres", "", ""),
                 "15.18",
                 true,
                 recovering,
@@ -97,12 +105,12 @@ final class TestReply {
                 ancestry,
                 written,
                 written,
-                new ReplayState(stream, "", true, false, false, 0, null),
+                new ReplayState(stream, "", new ReplayState.Upstream("", "", " "), false, null, 0, null),
                 commits,
                 0,
                 standbys,
                 slots,
-                new RewindCheck(true, false, true, oldest));
+                new RewindCheck(true, false, true, oldest), limits, List.of(), null);
         return new ServerReply(member(address), facts, null, List.of(InetAddress.ofLiteral(address)), 1, 0L);
     }
 

@@ -1,6 +1,10 @@
 package muster.sites.doctor;
 
-import java.net.URI;
+import muster.sites.hosts.HostManagers;
+import muster.sites.HostEndpoints;
+import muster.postgres.connection.PostgresAccess;
+import muster.postgres.status.ServerManager;
+import java.util.Optional;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,14 +89,16 @@ public final class HostDoctor {
         });
     }
 
-    private static SiteFinding faults(PlainHosts.Server server, NodeAccess access) throws InterruptedException {
-        Shell.Result result = access.shell(server.node())
-                .run(
-                        HostServerScript.command(
-                                "supports-faults",
-                                new Member(server.node(), server.node(), URI.create(server.url())),
-                                String.valueOf(server.port())),
-                        DEADLINE);
+    private SiteFinding faults(PlainHosts.Server server, NodeAccess access) throws InterruptedException {
+        Shell shell = access.shell(server.node());
+        Member member = new HostEndpoints(access).members(List.of(server), _ -> true).getFirst();
+        Optional<ServerManager> manager =
+                HostManagers.find(shell, member, server.port(), PostgresAccess.ofEnvironment(context.environment()));
+        if (manager.isPresent()) {
+            return new SiteFinding(server.node(), "faults", true, "none in PostgreSQL: " + HostManagers.describe(member, manager.get()), "");
+        }
+        Shell.Result result =
+                shell.run(HostServerScript.command("supports-faults", member, String.valueOf(server.port())), DEADLINE);
         return HostChecks.postgresFaults(server.node(), result);
     }
 

@@ -68,7 +68,8 @@ public enum SiteError implements ErrorTemplate {
     ROLE_WITHOUT_REPLICATION("role {role} of {primary} may not replicate"),
     ROOT_NEEDED("the login on {node} has user ID {user}; drills need root"),
     SAME_SERVER_TWICE("--servers names {server} twice"),
-    SAME_HOST_TWICE("same-server-twice", "--servers names a host twice; Muster reconciles servers on separate hosts"),
+    RECONCILED_SERVER_MANAGED(
+ "managed-by-operator", "{server} is managed by {operator} ({evidence}), which would work against a reconciliation. Nothing was changed"),
     SAME_MEMBER_TWICE(
             "same-server-twice", "cannot add {site}: {first} and {second} are the same member; list each member once"),
     SCRIPT_FAILED("{reason}"),

@@ -1,5 +1,6 @@
 package muster.sites.hosts;
 
+import muster.postgres.status.ServerManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,16 +79,25 @@ public final class PostgresFaultHosts implements HostPreparation {
     public Duration require(Site hosts) throws InterruptedException {
         long most = 0;
         for (Map.Entry<Member, PlainHosts.Server> each : places.entrySet()) {
+            Member server = each.getKey();
+            Optional<ServerManager> manager = HostManagers.find(hosts.shell(server.node()), server, each.getValue().port(), access);
+            if (manager.isPresent()) {
+                throw refusal(HostManagers.describe(server, manager.get()));
+            }
             Shell.Result suits = script(hosts).run(each.getKey(), "supports-faults", List.of(port(each.getValue())));
             if (!suits.ok()) {
-                throw new UserException(
-                        SiteError.HOST_REFUSES_FAULT.with(suits.errorText()),
-                        Suggestion.of("muster observe --store postgres --site %s, which injects no fault", site));
+                throw refusal(suits.errorText());
             }
             String text = suits.out().strip();
             most = Math.max(most, Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)));
         }
         return HostPostgresDrill.promotes(drill) ? Duration.ofSeconds(2 * most / BYTES_A_SECOND) : Duration.ZERO;
+    }
+
+    private UserException refusal(String why) {
+        return new UserException(
+                SiteError.HOST_REFUSES_FAULT.with(why),
+                Suggestion.of("muster observe --store postgres --site %s, which injects no fault", site));
     }
 
     /**

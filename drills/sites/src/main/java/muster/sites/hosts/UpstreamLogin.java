@@ -109,6 +109,9 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
 
         /** Prefers the address that the operator gave. It may be a tunnel's or the loopback's, which the host cannot use. */
         private String address(Member server) throws InterruptedException {
+            if (sharesMachine(server)) {
+                return script.fact(primary, place.port(), "listens");
+            }
             Set<String> addresses = new LinkedHashSet<>();
             Stream.of(URI.create(place.url()).getHost(), place.address())
                     .filter(each -> !each.startsWith("127.") && !each.equals("localhost"))
@@ -127,6 +130,14 @@ public record UpstreamLogin(ConnectionString replication, String slot) {
                                 primary.name(), script.command()),
                         e);
             }
+        }
+
+        private boolean sharesMachine(Member server) throws InterruptedException {
+            String identity = "identity " + script.fact(primary, place.port(), "identity");
+            return script.run(server, "facts", List.of(String.valueOf(place.port())))
+                    .out()
+                    .lines()
+                    .anyMatch(identity::equals);
         }
 
         /** Returns the logins that may replicate: those that standbys use or have used, and then the operator's. */

@@ -47,7 +47,7 @@ final class ReconciledHosts {
 
     /** Returns servers that are not a site. */
     static ReconciledServers ofServers(SiteContext context, SshServers servers) throws InterruptedException {
-        List<String> names = servers.urls().stream().map(url -> url.getHost()).toList();
+        List<String> names = servers.urls().stream().map(servers::name).toList();
         SshAccess access =
                 new SshAccess(servers.configuration(), context.state().connections(), MachineCheck.ANY);
         return open(
@@ -71,7 +71,7 @@ final class ReconciledHosts {
             throws InterruptedException {
         boolean opened = false;
         try {
-            HostEndpoints hostEndpoints = new HostEndpoints(access);
+            HostEndpoints hostEndpoints = new HostEndpoints(new SharedHostAccess(access));
             List<PlainHosts.Server> found = hostEndpoints.found(finder.find());
             List<Member> members = hostEndpoints.members(found, _ -> true);
             Map<Member, PlainHosts.Server> hosts = new LinkedHashMap<>();
@@ -87,7 +87,7 @@ final class ReconciledHosts {
                         null));
             }
             HostPostgresSite site =
-                    new HostPostgresSite(identity, servers, access, HostPostgresSite.DrillSettings.NONE);
+                    new HostPostgresSite(identity, servers, new SharedHostAccess(access), HostPostgresSite.DrillSettings.NONE);
             opened = true;
             PostgresAccess login = PostgresAccess.ofEnvironment(context.environment());
             return new ReconciledServers(
@@ -95,7 +95,7 @@ final class ReconciledHosts {
                     login,
                     HostServerScript::command,
                     (member, terminal, verb, arguments) -> access.enter(
-                            member.node(),
+SharedHostAccess.host(member.node()),
                             terminal,
                             HostServerScript.command(verb, member, login.user()).with(arguments)),
                     command,

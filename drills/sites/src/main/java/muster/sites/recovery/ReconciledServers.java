@@ -1,5 +1,10 @@
 package muster.sites.recovery;
 
+import muster.engine.command.Suggestion;
+import muster.sites.hosts.HostManagers;
+import muster.postgres.reconcile.SplitBrainReport;
+import muster.postgres.status.ServerManager;
+import java.util.Optional;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,6 +112,44 @@ public record ReconciledServers(
                 .filter(group -> !group.equals(PodSet.USUAL.toString()))
                 .map(group -> site.instanceId() + " " + group)
                 .orElse(site.instanceId());
+    }
+
+    /** Returns the name of a server that an operator typed as {@code muster status} prints it, with its port. Other words stay as they are. */
+    public String serverName(String typed) {
+        return hosts.entrySet().stream()
+                .filter(each -> typed.equals("%s:%d"
+                        .formatted(SharedHostAccess.host(each.getKey().name()), each.getValue().port())))
+                .map(each -> each.getKey().name())
+                .findFirst()
+                .orElse(typed);
+    }
+
+    /**
+     * Requires that no manager controls one of two primaries on hosts. It would start the loser again while its data is replaced. Read-only.
+     *
+     * @param findings the split brain; seen from the losing server if {@code decided}
+     * @throws UserException with the manager's own way
+     */
+    public void requireUnmanaged(SplitBrainReport findings, boolean decided) throws InterruptedException {
+        for (SplitBrainReport.Side side : findings.sides()) {
+            for (Map.Entry<Member, PlainHosts.Server> each : hosts.entrySet()) {
+                Member server = each.getKey();
+                Optional<ServerManager> found = server.name().equals(side.server())
+                        ? HostManagers.find(site.shell(server.node()), server, each.getValue().port(), access)
+                        : Optional.empty();
+                if (found.isPresent()) {
+                    ServerManager manager = found.get();
+                    boolean loses = decided && side.equals(findings.sides().getFirst());
+                    throw new UserException(
+                            SiteError.RECONCILED_SERVER_MANAGED.with(server.name(), manager.title(), manager.evidence()),
+                            loses
+                                    ? Suggestion.of(
+                                            "save the rows that only %s has (pg_dump); see that %s is the leader (%s); then: %s",
+                                            server.name(), findings.sides().getLast().server(), manager.overview(), manager.reinitialize())
+                                    : manager.anyMember().endSplitBrain());
+                }
+            }
+        }
     }
 
     /** Returns the operations that turn the loser into a standby of the winner. */

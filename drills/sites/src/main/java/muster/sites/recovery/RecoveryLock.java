@@ -22,7 +22,7 @@ public final class RecoveryLock implements AutoCloseable {
      * @throws muster.engine.error.UserException if the site is locked, or too few of its nodes answer
      */
     public RecoveryLock(Site site, StateFolder state, String command) throws InterruptedException {
-        lock = SiteLock.take(site, command, new LockRecord(state.heldLock()));
+        lock = SiteLock.takeForRecovery(site, command, new LockRecord(state.heldLock()));
         renewer = new LeaseRenewer(lock, _ -> {});
     }
 

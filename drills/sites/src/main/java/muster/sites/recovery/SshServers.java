@@ -1,5 +1,7 @@
 package muster.sites.recovery;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -29,7 +31,7 @@ public record SshServers(List<URI> urls, Path configuration) {
     private static final String PREFIX = "ssh";
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    /** @throws UserException if two servers are on one host */
+    /** @throws UserException if a server is named twice */
     public SshServers {
         urls = List.copyOf(urls);
         configuration = configuration.toAbsolutePath().normalize();
@@ -40,10 +42,22 @@ public record SshServers(List<URI> urls, Path configuration) {
                         "use the names from the ssh configuration: --servers db1,db2");
             }
         }
-        if (urls.stream().map(URI::getHost).distinct().count() < urls.size()) {
-            throw UserException.usage(
-                    SiteError.SAME_HOST_TWICE.with(), "name each server once: --servers 10.0.0.1,10.0.0.2");
+        Set<String> seen = new HashSet<>();
+        for (URI url : urls) {
+            if (!seen.add(address(url))) {
+                throw UserException.usage(
+                        SiteError.SAME_SERVER_TWICE.with(address(url)), "name each server once: --servers 10.0.0.1,10.0.0.2");
+            }
         }
+    }
+
+    private static String address(URI url) {
+        return url.getHost() + ":" + url.getPort();
+    }
+
+    /** Returns a server's name: that of its host, with its port if the host has several. */
+    String name(URI url) {
+        return urls.stream().filter(each -> each.getHost().equals(url.getHost())).count() == 1 ? url.getHost() : address(url);
     }
 
     /** Returns an id from which {@link #parse} creates the same object. */
@@ -94,11 +108,11 @@ public record SshServers(List<URI> urls, Path configuration) {
             String host = url.getHost();
             try {
                 String address = InetAddress.getByName(host).getHostAddress();
-                places.add(new PlainHosts.Server(host, url.toString(), address, null, null));
+                places.add(new PlainHosts.Server(name(url), url.toString(), address, null, null));
             } catch (UnknownHostException _) {
                 String address = reported(host, access.shell(host));
                 String reachable = url.toString().replaceFirst("(//|@)" + host, "$1" + address);
-                places.add(new PlainHosts.Server(host, reachable, address, null, null));
+                places.add(new PlainHosts.Server(name(url), reachable, address, null, null));
             }
         }
         return places;
@@ -113,9 +127,9 @@ public record SshServers(List<URI> urls, Path configuration) {
         return address;
     }
 
-    /** Returns the command that reconciles servers with these URLs; empty if they are not on separate hosts that ssh could reach. */
+    /** Returns the command that reconciles servers with these URLs; empty if they are not on hosts that ssh could reach. */
     public static Optional<Suggestion> suggestion(List<URI> urls) {
-        boolean separate = urls.stream().map(URI::getHost).distinct().count() == urls.size();
+        boolean separate = urls.stream().map(SshServers::address).distinct().count() == urls.size();
         return separate && urls.stream().map(URI::getHost).allMatch(SshServers::remote)
                 ? Optional.of(Suggestion.of(
                         "muster reconcile --servers %s",

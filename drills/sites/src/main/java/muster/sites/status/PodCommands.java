@@ -43,6 +43,18 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
     }
 
     @Override
+    public Optional<Suggestion> managerOverview() {
+        return group.manager().promotes()
+                ? Optional.of(Suggestion.of("kubectl get pods -n %s --show-labels", group.namespace()))
+                : Optional.empty();
+    }
+
+    @Override
+    public Suggestion restart(Member server, String folder, String programs) {
+        return Suggestion.of("kubectl delete pod -n %s %s", group.namespace(), server.name());
+    }
+
+    @Override
     public Suggestion log(Member server, String file) {
         return Suggestion.of("kubectl logs --tail 50 -n %s %s", group.namespace(), server.name());
     }

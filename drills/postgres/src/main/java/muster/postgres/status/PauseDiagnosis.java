@@ -1,0 +1,89 @@
+package muster.postgres.status;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import muster.engine.command.Suggestion;
+
+/**
+ * Finds out why a standby has paused its replay. Resuming helps only if a person paused it: it ends a standby whose settings are too low, and it
+ * promotes one that has reached its recovery target.
+ *
+ * @param cluster the servers
+ * @param commands the commands to suggest
+ * @param findings receives the problems
+ */
+record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingList findings) {
+
+    /** @param message says that the replay is paused */
+    void explain(ServerReply standby, ReplayState.Pause pause, String message) {
+        ServerFacts facts = standby.requireFacts();
+        Map<String, Integer> primary = cluster.primaryOf(facts)
+                .map(reply -> reply.requireFacts().limits().sizes())
+                .orElse(Map.of());
+        Map<String, Integer> tooLow = new LinkedHashMap<>();
+        for (String name : ServerLimits.SHARED_SIZES) {
+            int needed = Math.max(primary.getOrDefault(name, 0), pause.required().getOrDefault(name, 0));
+            if (needed > facts.limits().sizes().getOrDefault(name, needed)) {
+                tooLow.put(name, needed);
+            }
+        }
+        if (!tooLow.isEmpty()) {
+            raise(standby, tooLow, message);
+        } else if (!pause.target().isEmpty()) {
+            findings.add(
+                    PostgresFinding.Kind.REPLAY_PAUSED,
+                    "%s; it has a recovery target, at which resuming promotes it".formatted(message),
+                    commands.managerOverview()
+                            .orElseGet(() -> thenRestart(standby, AdminSql.set(pause.target(), ""))));
+        } else if (primary.isEmpty() && pause.required().isEmpty()) {
+            findings.add(
+                    PostgresFinding.Kind.REPLAY_PAUSED,
+                    "%s; resume it only if its log does not name insufficient parameter settings".formatted(message),
+                    commands.log(standby.server(), facts.identity().log()));
+        } else {
+            findings.add(PostgresFinding.Kind.REPLAY_PAUSED, message, sql(standby, AdminSql.RESUME_REPLAY));
+        }
+    }
+
+    private void raise(ServerReply standby, Map<String, Integer> tooLow, String message) {
+        ServerFacts facts = standby.requireFacts();
+        String reasons = tooLow.entrySet().stream()
+                .map(each -> "its %s is %d, and the primary's WAL needs %d"
+                        .formatted(each.getKey(), facts.limits().sizes().get(each.getKey()), each.getValue()))
+                .collect(Collectors.joining("; "));
+        Optional<String> argument =
+                facts.limits().fixed().stream().filter(tooLow::containsKey).findFirst();
+        Suggestion step;
+        if (commands.managerOverview().isPresent()) {
+            step = restart(standby);
+        } else if (argument.isPresent()) {
+            step = Suggestion.of("raise %s among the arguments that start %s, and restart it", argument.get(), standby.name());
+        } else {
+            step = thenRestart(
+                    standby,
+                    tooLow.entrySet().stream()
+                            .map(each -> AdminSql.set(each.getKey(), each.getValue().toString()))
+                            .toArray(String[]::new));
+        }
+        findings.add(
+                PostgresFinding.Kind.REPLAY_PAUSED,
+                "%s; %s. Do not resume the replay: that ends the server".formatted(message, reasons),
+                step);
+    }
+
+    private Suggestion thenRestart(ServerReply standby, String... statements) {
+        return Suggestion.of("%s && %s", sql(standby, statements), restart(standby));
+    }
+
+    private Suggestion restart(ServerReply standby) {
+        ServerIdentity identity = standby.requireFacts().identity();
+        return commands.restart(standby.server(), identity.folder(), identity.programs());
+    }
+
+    private Suggestion sql(ServerReply server, String... statements) {
+        return commands.sql(server.server(), server.requireFacts().identity().superuser(), List.of(statements));
+    }
+}
