@@ -37,6 +37,7 @@ package_of() {
         perl) echo perl-base ;;
         postgres) echo postgresql ;;
         promtool) echo prometheus ;;
+        patroni) printf '%s\n' patroni python3-etcd ;;
         systemd-nspawn) echo systemd-container ;;
         mkfs.ext4) echo e2fsprogs ;;
         ssh | ssh-keygen) echo openssh-client ;;
