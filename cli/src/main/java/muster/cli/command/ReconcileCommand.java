@@ -1,6 +1,5 @@
 package muster.cli.command;
 
-import muster.engine.error.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
@@ -18,6 +17,7 @@ import muster.cli.screen.Paragraph;
 import muster.cli.screen.SplitBrainScreen;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;

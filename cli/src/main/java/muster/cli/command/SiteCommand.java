@@ -131,7 +131,7 @@ public final class SiteCommand extends MusterCommand {
                         CliError.CLUSTER_FLAGS_WITH_HOST_FLAGS.with(),
                         "use --kubeconfig and --context for a K3s cluster, --etcd and --postgres for plain hosts");
             }
-            return new HostRegistration(sites()).add(name, hosts.hosts(), configuration);
+            return new HostRegistration(sites()).add(name, hosts.hosts(context().environment()), configuration);
         }
 
         private AddedSite addK3s(@Nullable Path configuration) throws InterruptedException {

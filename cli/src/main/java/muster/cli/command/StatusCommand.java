@@ -1,8 +1,10 @@
 package muster.cli.command;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliError;
@@ -18,6 +20,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.etcd.EtcdAccess;
 import muster.kubernetes.pods.PodSet;
+import muster.postgres.connection.TypedAddresses;
 import muster.sites.registry.SiteEntry;
 import muster.sites.status.StatusSource;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ import picocli.CommandLine.Option;
             "  muster status --endpoints https://10.0.0.1:2379,https://10.0.0.2:2379 \\",
             "      --cacert server-ca.crt --cert client.crt --key client.key",
             "  muster status --servers postgresql://10.0.0.1/app,postgresql://10.0.0.2/app",
+            "  muster status --servers service=shop",
             "  muster status -o json"
         })
 public final class StatusCommand extends MusterCommand {
@@ -86,7 +90,7 @@ public final class StatusCommand extends MusterCommand {
     private ScrapeFlag scrape = new ScrapeFlag();
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (scrape.address() != null && !watch) {
             throw UserException.usage(
                     CliError.SERVE_METRICS_NEEDS_WATCH.with(), "muster status --watch --serve-metrics 127.0.0.1:9464");
@@ -103,8 +107,10 @@ public final class StatusCommand extends MusterCommand {
         }
     }
 
-    private List<StatusSource> sources() {
-        boolean members = endpoints.given() || servers.given();
+    private List<StatusSource> sources() throws IOException {
+        Map<String, String> environment = context().environment();
+        boolean etcd = endpoints.given(environment);
+        boolean members = etcd || servers.given();
         if (site.given()) {
             if (members) {
                 throw UserException.usage(CliError.SITE_WITH_ENDPOINTS.with(), "muster status --site NAME");
@@ -117,15 +123,29 @@ public final class StatusCommand extends MusterCommand {
                     context().typed().with("--site", "NAME").suggestion());
         }
         if (members) {
-            return List.of(StatusSource.addresses(
-                    sites(),
-                    endpoints.given() ? endpoints.members() : List.of(),
-                    endpoints.given() ? endpoints.access() : EtcdAccess.plaintext(),
-                    servers.given() ? servers.members() : List.of()));
+            return addresses(etcd, servers.given());
         }
         context().launcher().enterLab();
+        List<String> variables = new ArrayList<>(new TypedAddresses(environment).namingVariables());
+        boolean postgres = !variables.isEmpty();
+        if (EndpointFlags.namedBy(environment)) {
+            variables.add("ETCDCTL_ENDPOINTS");
+        }
+        if (!variables.isEmpty() && sites().lab().isEmpty() && sites().k3sLab().isEmpty()) {
+            notice("No lab is up: asking the servers in %s.".formatted(String.join(" and ", variables)));
+            return addresses(EndpointFlags.namedBy(environment), postgres);
+        }
         ClusterSelection.requireLab(context(), ShellCommand.of("muster", "status"));
         return List.of(StatusSource.lab(sites()));
+    }
+
+    private List<StatusSource> addresses(boolean etcd, boolean postgres) throws IOException {
+        Map<String, String> environment = context().environment();
+        return List.of(StatusSource.addresses(
+                sites(),
+                etcd ? endpoints.members(environment) : List.of(),
+                etcd ? endpoints.access(context()) : EtcdAccess.plaintext(),
+                postgres ? servers.members(environment) : List.of()));
     }
 
     private List<StatusSource> siteSources() {

@@ -10,7 +10,9 @@ public enum CliError implements ErrorTemplate {
             "{drill} exceeds the fault tolerance of {site}. To confirm, type the site's name{typed}"),
     CERTIFICATE_WITHOUT_AUTHORITY("{dashes}cert needs {dashes}cacert"),
     HTTPS_WITHOUT_AUTHORITY("certificate-without-authority", "https endpoints need {dashes}cacert"),
-    CERTIFICATE_WITHOUT_ENDPOINTS("--cacert, --cert and --key need --endpoints"),
+    CERTIFICATE_WITHOUT_ENDPOINTS("--cacert, --cert, --key and --user need --endpoints"),
+    ETCD_PASSWORD_MISSING("etcd's user {user} has no password, and there is no terminal to ask for it"),
+    ETCDCTL_VARIABLE_UNSUPPORTED("Muster does not support {variable}"),
     CERTIFICATE_WITHOUT_KEY("{dashes}cert and {dashes}key must be given together"),
     DATA_LOSS_NOT_ACCEPTED(
             "{count} {items} cannot be saved, and the loss was not accepted. The server's data was not changed."),
@@ -60,8 +62,6 @@ public enum CliError implements ErrorTemplate {
     ENDPOINT_MALFORMED("invalid-address", "{flag}: invalid address {endpoint}: {reason}"),
     INVALID_MONITORING_ADDRESS("invalid-address", "{flag}: invalid address {address}; expected http://host:port"),
     INVALID_ENDPOINT("invalid-address", "{flag}: invalid address {endpoint}; expected http://host:port"),
-    INVALID_SERVER_ADDRESS(
-            "invalid-address", "{flag}: invalid address {address}; expected postgresql://user@host:port/database"),
     SERVER_ADDRESS_MALFORMED("invalid-address", "{flag}: invalid address: {reason}"),
     INVALID_LISTEN_ADDRESS("invalid-address", "--serve-metrics: invalid address {address}; expected host:port"),
     INVALID_DURATION("{flag}: {value} is not a duration such as 15s or 1m"),

@@ -2,6 +2,7 @@ package muster.cli.context;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
@@ -72,10 +73,16 @@ public record TypedArguments(List<String> words) {
         return Suggestion.of(
                 "%s",
                 ShellCommand.of("muster")
-                        .with(words.stream().map(TypedArguments::shown).toList()));
+                        .with(IntStream.range(0, words.size())
+                                .mapToObj(this::shown)
+                                .toList()));
     }
 
-    private static String shown(String word) {
+    private String shown(int index) {
+        String word = words.get(index);
+        if (word.startsWith("--user=") || (index > 0 && words.get(index - 1).equals("--user"))) {
+            word = word.replaceFirst("(?s):.*", "");
+        }
         return Passwords.hide(word.contains("\n") ? ForeignText.line(word) : word);
     }
 

@@ -50,7 +50,6 @@ public final class HostFlags {
 
     @Option(
             names = "--postgres",
-            split = ",",
             paramLabel = "URL",
             description =
                     "URLs of all PostgreSQL servers on hosts without Kubernetes. Password from PGPASSWORD or ~/.pgpass.")
@@ -82,16 +81,14 @@ public final class HostFlags {
      *
      * @throws UserException if an address or a unit is invalid, or if a host appears twice
      */
-    public PlainHosts hosts() {
+    public PlainHosts hosts(Map<String, String> environment) {
         requireUnit("--etcd-unit", etcdUnit);
         requireUnit("--postgres-unit", postgresUnit);
         EndpointFlags.requireFiles("--etcd-", etcd, authority, certificate, key);
         List<Member> members = etcd.stream()
-                .map(each -> EndpointFlags.member("--etcd", each, EXAMPLE))
+                .map(each -> EndpointFlags.member("--etcd", each, authority != null, EXAMPLE))
                 .toList();
-        List<Member> servers = postgres.stream()
-                .map(each -> ServerFlags.member("--postgres", each, EXAMPLE))
-                .toList();
+        List<Member> servers = ServerFlags.onHosts("--postgres", postgres, environment, EXAMPLE);
         requireOnePort(members);
         for (String named : names.keySet()) {
             if (members.stream().noneMatch(each -> each.node().equals(named))

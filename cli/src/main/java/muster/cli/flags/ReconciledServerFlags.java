@@ -85,8 +85,7 @@ public final class ReconciledServerFlags {
 
     private SshServers servers(CliContext context) {
         return new SshServers(
-                hosts.servers().stream()
-                        .map(each -> ServerFlags.member("--servers", each, EXAMPLE))
+                ServerFlags.onHosts("--servers", hosts.servers(), context.environment(), EXAMPLE).stream()
                         .map(Member::client)
                         .toList(),
                 hosts.configuration(context));

@@ -1,75 +1,82 @@
 package muster.cli.flags;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import muster.cli.context.CliError;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.postgres.connection.ServerAddress;
+import muster.postgres.connection.TypedAddresses;
 import picocli.CommandLine.Option;
 
 /** The flag that selects PostgreSQL servers by their addresses. */
 public final class ServerFlags {
 
     private static final String EXAMPLE = "muster status --servers postgresql://10.0.0.1:5432/postgres";
-    private static final int PORT = 5432;
 
     @Option(
             names = "--servers",
-            split = ",",
             paramLabel = "URL",
-            description = "PostgreSQL servers to read from, instead of the lab's. Login: PGUSER, PGPASSWORD.")
+            description = "PostgreSQL servers, as psql takes them, instead of the lab's. Login: PGUSER, PGPASSWORD.")
     private List<String> servers = new ArrayList<>();
 
     public boolean given() {
         return !servers.isEmpty();
     }
 
-    public List<Member> members() {
-        return servers.stream().map(each -> member("--servers", each, EXAMPLE)).toList();
+    /** Returns the servers of the flag, or else those that the environment names. */
+    public List<Member> members(Map<String, String> environment) {
+        if (given()) {
+            return members("--servers", servers, environment, EXAMPLE);
+        }
+        TypedAddresses addresses = new TypedAddresses(environment);
+        try {
+            return addresses.ofEnvironment();
+        } catch (TypedAddresses.RefusedAddress e) {
+            throw UserException.usage(
+                    CliError.SERVER_ADDRESS_MALFORMED.with(
+                            String.join(", ", addresses.namingVariables()), e.getMessage()),
+                    EXAMPLE);
+        }
+    }
+
+    /** Like {@link #members(String, List, Map, String)}, for servers whose hosts Muster enters. */
+    static List<Member> onHosts(
+            String flag, List<String> values, Map<String, String> environment, @CompileTimeConstant String example) {
+        List<Member> members = members(flag, values, environment, example);
+        for (Member member : members) {
+            if (ServerAddress.socketFolder(member.client()).isPresent()) {
+                throw UserException.usage(
+                        CliError.SERVER_ADDRESS_REJECTED.with(
+                                flag, member.name(), "this is a socket, and other servers need a host name"),
+                        example);
+            }
+        }
+        return members;
     }
 
     /**
-     * Parses the address of a server from a flag's value.
+     * Parses the addresses of servers from a flag's values.
      *
-     * @throws UserException if the address is invalid or contains a password; the message does not repeat a password
+     * @throws UserException if an address is invalid or contains a password; the message does not repeat a password
      */
-    static Member member(String flag, String server, @CompileTimeConstant String example) {
-        if (ServerAddress.holdsPassword(server)) {
-            throw UserException.usage(
-                    CliError.PASSWORD_IN_SERVER_ADDRESS.with(flag),
-                    "remove it from the address and use PGPASSWORD or ~/.pgpass");
+    private static List<Member> members(
+            String flag, List<String> values, Map<String, String> environment, @CompileTimeConstant String example) {
+        List<Member> members = new ArrayList<>();
+        for (String value : values) {
+            if (ServerAddress.holdsPassword(value)) {
+                throw UserException.usage(
+                        CliError.PASSWORD_IN_SERVER_ADDRESS.with(flag),
+                        "remove it from the address and use PGPASSWORD or ~/.pgpass");
+            }
+            try {
+                members.addAll(new TypedAddresses(environment).parse(value));
+            } catch (TypedAddresses.RefusedAddress e) {
+                throw UserException.usage(CliError.SERVER_ADDRESS_MALFORMED.with(flag, e.getMessage()), example);
+            }
         }
-        URI given = parse(flag, example, server.contains("://") ? server : "postgresql://" + server);
-        String shown = ServerAddress.withoutUser(server);
-        boolean known = "postgresql".equals(given.getScheme()) || "postgres".equals(given.getScheme());
-        if (!known || given.getHost() == null) {
-            throw UserException.usage(CliError.INVALID_SERVER_ADDRESS.with(flag, shown), example);
-        }
-        ServerAddress.findInvalidParameter(given).ifPresent(mistake -> {
-            throw UserException.usage(
-                    CliError.SERVER_ADDRESS_REJECTED.with(flag, shown, mistake),
-                    "postgresql://10.0.0.1:5432/postgres?sslmode=verify-full");
-        });
-        int port = given.getPort() > 0 ? given.getPort() : PORT;
-        String database = given.getPath().length() > 1 ? given.getPath() : "/postgres";
-        try {
-            URI whole =
-                    new URI("postgresql", given.getUserInfo(), given.getHost(), port, database, given.getQuery(), null);
-            return new Member("%s:%d".formatted(given.getHost(), port), given.getHost(), whole);
-        } catch (URISyntaxException e) {
-            throw UserException.usage(CliError.ENDPOINT_MALFORMED.with(flag, shown, e.getReason()), example);
-        }
-    }
-
-    private static URI parse(String flag, @CompileTimeConstant String example, String address) {
-        try {
-            return new URI(address);
-        } catch (URISyntaxException e) {
-            throw UserException.usage(CliError.SERVER_ADDRESS_MALFORMED.with(flag, e.getReason()), example);
-        }
+        return members;
     }
 }

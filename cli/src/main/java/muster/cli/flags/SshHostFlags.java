@@ -12,7 +12,6 @@ final class SshHostFlags {
 
     @Option(
             names = "--servers",
-            split = ",",
             paramLabel = "HOST",
             description = "All servers of a cluster that is not a site, by their ssh names.")
     private List<String> servers = new ArrayList<>();

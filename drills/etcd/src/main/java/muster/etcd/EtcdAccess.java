@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the client certificate, followed by its intermediates; null if members do not require one
  * @param key the private key of {@code certificate}: PKCS#8, SEC1 or PKCS#1, not encrypted; null if members do not
  *     require a certificate
+ * @param login the user as whom a status logs in; null for none
  */
 public record EtcdAccess(
         @Nullable Path authority,
         @Nullable Path certificate,
-        @Nullable Path key) {
+        @Nullable Path key,
+        @Nullable EtcdLogin login) {
+
+    /** The access without a login. */
+    public EtcdAccess(@Nullable Path authority, @Nullable Path certificate, @Nullable Path key) {
+        this(authority, certificate, key, null);
+    }
 
     /**
      * Checks the combination of the files.

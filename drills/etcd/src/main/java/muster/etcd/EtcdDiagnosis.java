@@ -1,6 +1,5 @@
 package muster.etcd;
 
-import java.util.regex.Matcher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
 import muster.engine.history.StatusSample;
@@ -153,7 +153,10 @@ final class EtcdDiagnosis {
                 .findFirst()
                 .orElse("http://host:2380");
         String host = EtcdAddress.of(answer.asked().client()).host();
-        return like.replaceFirst("//.*:", Matcher.quoteReplacement("//%s:".formatted(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)));
+        return like.replaceFirst(
+                "//.*:",
+                Matcher.quoteReplacement(
+                        "//%s:".formatted(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)));
     }
 
     /** A member with entries that the cluster lacks was not removed: the cluster was reset, or started empty after a loss of data. */

@@ -4,6 +4,7 @@ import muster.engine.error.ErrorTemplate;
 
 /** The errors of the connection to etcd. Where no code is given, it follows from the name. */
 public enum EtcdError implements ErrorTemplate {
+    LOGIN_REJECTED("{member} rejects the user {user} or its password"),
     CERTIFICATE_EXPIRED("{file} has expired at {time} ({subject})"),
     CERTIFICATE_NOT_YET_VALID("{file} is not valid before {time} ({subject})"),
     PEM_INVALID("certificate-unreadable", "{file} {reason}"),

@@ -1,15 +1,15 @@
 package muster.etcd;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.engine.history.Outcome;
 import muster.engine.run.ClusterStatus;
 import muster.engine.run.Endpoints;
@@ -61,7 +61,8 @@ public final class EtcdInspector {
         }
         RaftView raft = RaftView.of(membership.members());
         List<EtcdFinding> findings = Stream.concat(
-                        EtcdDiagnosis.of(membership, raft, commands, names).stream(), quotas.check(membership, deadline).stream())
+                        EtcdDiagnosis.of(membership, raft, commands, names).stream(),
+                        quotas.check(membership, deadline).stream())
                 .sorted(Comparator.comparing(EtcdFinding::kind))
                 .toList();
         List<String> notChecked = notChecked(membership);

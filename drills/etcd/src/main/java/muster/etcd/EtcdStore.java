@@ -64,7 +64,7 @@ public final class EtcdStore implements Store {
         this.callDeadline = callDeadline;
         this.members = List.copyOf(members);
         credentials = Credentials.of(access);
-        query = new MemberQuery(credentials, names);
+        query = new MemberQuery(credentials, names, access.login());
     }
 
     private EtcdStore(List<Member> members, Credentials credentials, MetricsAddress metrics) {

@@ -38,10 +38,16 @@ public record EtcdctlOptions(List<String> credentials, boolean installed, List<S
             options.add("--cert=" + access.certificate());
             options.add("--key=" + Objects.requireNonNull(access.key()));
         }
-        return new EtcdctlOptions(
-                options,
-                installed,
-                VARIABLES.stream().filter(environment::containsKey).toList());
+        List<String> unset = new ArrayList<>(VARIABLES);
+        EtcdLogin login = access.login();
+        String named = environment.getOrDefault("ETCDCTL_USER", "").split(":", 2)[0];
+        if (login != null && !named.equals(login.user())) {
+            // etcdctl asks for the password.
+            options.add("--user=" + login.user());
+            unset.add("ETCDCTL_USER");
+        }
+        unset.retainAll(environment.keySet());
+        return new EtcdctlOptions(options, installed, unset);
     }
 
     /** Returns the calls as one command; see {@link EtcdCommands#etcdctl}. */

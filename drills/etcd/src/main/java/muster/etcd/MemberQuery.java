@@ -13,6 +13,7 @@ import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
@@ -60,6 +61,7 @@ final class MemberQuery implements AutoCloseable {
     private final MetricsAddress metrics;
     private final MetricsClient pages;
     private final ConnectionErrors errors;
+    private final @Nullable LoginTokens tokens;
 
     /** Not gRPC's shared event loop, on which a status query would wait behind the calls of the load. */
     private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(
@@ -67,19 +69,26 @@ final class MemberQuery implements AutoCloseable {
 
     /** Creates the queries for members that serve their metrics at their client URL. */
     MemberQuery(@Nullable Credentials credentials, MemberNames names) {
-        this(credentials, names, member -> Optional.of(member.client()), credentials);
+        this(credentials, names, (EtcdLogin) null);
+    }
+
+    /** Creates the same queries for a user of etcd. */
+    MemberQuery(@Nullable Credentials credentials, MemberNames names, @Nullable EtcdLogin login) {
+        this(credentials, names, member -> Optional.of(member.client()), credentials, login);
     }
 
     /** Creates the queries for members that serve their metrics in plain text, at another address. */
     MemberQuery(@Nullable Credentials credentials, MemberNames names, MetricsAddress metrics) {
-        this(credentials, names, metrics, null);
+        this(credentials, names, metrics, null, null);
     }
 
     private MemberQuery(
             @Nullable Credentials credentials,
             MemberNames names,
             MetricsAddress metrics,
-            @Nullable Credentials forMetrics) {
+            @Nullable Credentials forMetrics,
+            @Nullable EtcdLogin login) {
+        this.tokens = login == null ? null : new LoginTokens(login);
         this.metrics = metrics;
         this.pages = new MetricsClient(forMetrics);
         this.errors = new ConnectionErrors(credentials);
@@ -106,6 +115,21 @@ final class MemberQuery implements AutoCloseable {
         ManagedChannel channel = channels.remove(closed);
         if (channel != null) {
             channel.shutdownNow();
+        }
+    }
+
+    /**
+     * Logs in at a member for the calls that follow, if there is a login.
+     *
+     * @throws muster.engine.error.UserException if the member rejects it
+     */
+    void logIn(Member member, Duration deadline) throws InterruptedException {
+        try {
+            if (tokens != null) {
+                tokens.logIn(member.client(), channel(member.client()), deadline);
+            }
+        } catch (UncheckedIOException _) {
+            // The next call reports the unknown host.
         }
     }
 
@@ -247,13 +271,18 @@ final class MemberQuery implements AutoCloseable {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
         Future<A> answer;
         try {
-            answer = ClientCalls.futureUnaryCall(channel(member.client()).newCall(method, options), request);
+            Channel channel = channel(member.client());
+            channel = tokens == null ? channel : tokens.authorized(member.client(), channel);
+            answer = ClientCalls.futureUnaryCall(channel.newCall(method, options), request);
         } catch (UncheckedIOException unknownHost) {
             return failed.apply(unknownHost);
         }
         try {
             return answered.apply(answer.get());
         } catch (ExecutionException e) {
+            if (tokens != null) {
+                tokens.forget(member.client());
+            }
             return failed.apply(e);
         } catch (InterruptedException e) {
             var _ = answer.cancel(true);

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +51,28 @@ final class MemberSurvey {
             lookUp();
             query.warmUp();
         }
+        logIn(limit);
         List<MemberAnswer> answers = confirmed(ask(limit, deadline), deadline);
         started |= answers.stream().anyMatch(answer -> answer.status() != null);
         return answers;
+    }
+
+    private void logIn(Duration limit) throws InterruptedException {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Member>> logins = addresses.stream()
+                    .map(member -> threads.submit(() -> {
+                        query.logIn(member, limit);
+                        return member;
+                    }))
+                    .toList();
+            for (Future<Member> login : logins) {
+                login.get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof UserException rejected
+                    ? rejected
+                    : new IllegalStateException("a login must not fail", e.getCause());
+        }
     }
 
     private List<MemberAnswer> ask(Duration limit, Duration deadline) throws InterruptedException {

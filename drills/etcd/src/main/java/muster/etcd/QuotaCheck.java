@@ -37,7 +37,10 @@ final class QuotaCheck {
                     return Optional.of(new EtcdFinding(
                             EtcdFinding.Kind.NEAR_QUOTA,
                             "the database of %s has %s, and at its quota of %s etcd refuses writes: compact and defragment it, or raise quota-backend-bytes"
-                                    .formatted(member.name(), ByteSize.describe(status.databaseBytes()), ByteSize.describe(quota)),
+                                    .formatted(
+                                            member.name(),
+                                            ByteSize.describe(status.databaseBytes()),
+                                            ByteSize.describe(quota)),
                             null));
                 }
             }
@@ -48,7 +51,8 @@ final class QuotaCheck {
     private long quota(String member, MemberAnswer answer, Duration deadline) throws InterruptedException {
         if (!quotas.containsKey(member)) {
             query.metrics(answer.asked(), deadline)
-                    .ifPresent(metrics -> quotas.put(member, metrics.getOrDefault(QUOTA, 0.0).longValue()));
+                    .ifPresent(metrics ->
+                            quotas.put(member, metrics.getOrDefault(QUOTA, 0.0).longValue()));
         }
         return quotas.getOrDefault(member, 0L);
     }

@@ -53,7 +53,15 @@ public final class VoterCheck {
                     UNKNOWN_ADDRESS,
                     SAME_MEMBER,
                     LEARNER -> true;
-            case NO_QUORUM, NOT_SERVING, DATABASE_FULL, CORRUPT, MEMBER_DOWN, NO_LEADER, ERROR, NEAR_QUOTA, READS_DENIED -> false;
+            case NO_QUORUM,
+                    NOT_SERVING,
+                    DATABASE_FULL,
+                    CORRUPT,
+                    MEMBER_DOWN,
+                    NO_LEADER,
+                    ERROR,
+                    NEAR_QUOTA,
+                    READS_DENIED -> false;
         };
     }
 

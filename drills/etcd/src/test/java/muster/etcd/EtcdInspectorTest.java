@@ -1,6 +1,5 @@
 package muster.etcd;
 
-import muster.engine.history.ByteSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.history.ByteSize;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
 import muster.engine.run.ClusterStatus;
@@ -131,7 +131,9 @@ final class EtcdInspectorTest {
                             "sh",
                             "-c",
                             "exec %s --listen-client-urls %2$s --advertise-client-urls %2$s"
-                                    .formatted(step.substring(step.indexOf(": ") + 2), "http://127.0.1.9:" + ports.getLast()))
+                                    .formatted(
+                                            step.substring(step.indexOf(": ") + 2),
+                                            "http://127.0.1.9:" + ports.getLast()))
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -210,7 +212,8 @@ final class EtcdInspectorTest {
             assertThat(codes(status)).containsExactly("unknown-address", "unknown-address");
             assertThat(status.next().getFirst()).contains("member add", "--learner");
             // The members of this test share a host, so that the new one needs another address for the same peer port.
-            List<Member> elsewhere = List.of(servers.member("m1"), new Member("m2", "m2", URI.create("http://127.0.1.9:1")));
+            List<Member> elsewhere =
+                    List.of(servers.member("m1"), new Member("m2", "m2", URI.create("http://127.0.1.9:1")));
             type(awaitServing(elsewhere));
             assertThat(awaitServing(List.of(servers.member("m1"))).members()).hasSize(2);
         }

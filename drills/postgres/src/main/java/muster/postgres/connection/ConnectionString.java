@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  */
 public final class ConnectionString {
 
-    private static final Pattern PARAMETER =
-            Pattern.compile("\\s*([A-Za-z_]+)\\s*=\\s*(?:'((?:[^'\\\\]|\\\\.)*)'|((?:[^\\s'\\\\]|\\\\.)*))(?=\\s|$)");
+    private static final Pattern PARAMETER = Pattern.compile(
+            "\\s*([A-Za-z_]+)\\s*=\\s*(?:'((?:[^'\\\\]++|\\\\.)*+)'|((?:[^\\s'\\\\]++|\\\\.)*+))(?=\\s|$)");
 
     /** The parameters of libpq that have an environment variable, and that a program on another host needs. */
     private static final Map<String, String> VARIABLES = Map.ofEntries(
@@ -65,6 +65,10 @@ public final class ConnectionString {
     /** Returns the value of a parameter; empty if it is not set. */
     public String get(String name) {
         return parameters.getOrDefault(name, "");
+    }
+
+    Map<String, String> parameters() {
+        return new LinkedHashMap<>(parameters);
     }
 
     /** Returns a copy with this parameter. */

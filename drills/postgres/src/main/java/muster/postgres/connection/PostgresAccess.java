@@ -11,9 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param user the role, unless a server's address names one
  * @param password the role's password; null if it needs none, or if {@code ~/.pgpass} or {@code PGPASSFILE} has it
  * @param sslMode like libpq's {@code PGSSLMODE}, unless a server's address sets it; null for {@code prefer}
+ * @param services the files with the password of a service that an address names
  */
 public record PostgresAccess(
-        String user, @Nullable String password, @Nullable String sslMode) {
+        String user, @Nullable String password, @Nullable String sslMode, ServiceFiles services) {
+
+    /** For addresses that name no service. */
+    public PostgresAccess(String user, @Nullable String password, @Nullable String sslMode) {
+        this(user, password, sslMode, ServiceFiles.NONE);
+    }
 
     /** Uses TLS if the server supports it. */
     public PostgresAccess(String user, @Nullable String password) {
@@ -37,7 +43,11 @@ public record PostgresAccess(
             throw UserException.usage(PostgresError.INVALID_SSLMODE.with(tls), "PGSSLMODE=verify-full");
         }
         String account = System.getProperty("user.name");
-        return new PostgresAccess(environment.getOrDefault("PGUSER", account), environment.get("PGPASSWORD"), tls);
+        return new PostgresAccess(
+                environment.getOrDefault("PGUSER", account),
+                environment.get("PGPASSWORD"),
+                tls,
+                ServiceFiles.of(environment));
     }
 
     /** Omits the password. */

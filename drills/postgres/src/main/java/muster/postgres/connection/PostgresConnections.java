@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.postgresql.jdbcurlresolver.PgPassParser;
@@ -98,7 +100,26 @@ public final class PostgresConnections {
      * @throws SQLException as for {@link #open}
      */
     public Connection openReplication(URI server, Purpose purpose, Duration silence) throws SQLException {
-        Properties properties = properties(server, purpose);
+        return connectToSender(server, properties(server, purpose), silence);
+    }
+
+    /** Like {@link #openReplication}, for a person who waits: the connection and the login may take as long as each answer. */
+    public Connection openForStatus(URI server, Duration silence) throws SQLException {
+        Properties properties = properties(server, Purpose.POLL);
+        int seconds = Math.toIntExact(Math.ceilDiv(silence.toMillis(), 1000));
+        if (ServerAddress.socketFolder(server).isEmpty()) {
+            properties.remove(PGProperty.SOCKET_FACTORY.getName());
+        }
+        PGProperty.CONNECT_TIMEOUT.set(properties, seconds);
+        PGProperty.SOCKET_TIMEOUT.set(properties, seconds);
+        PGProperty.SSL_RESPONSE_TIMEOUT.set(properties, Math.toIntExact(seconds * 1000L));
+        // The first login of a process also loads the driver and TLS.
+        PGProperty.LOGIN_TIMEOUT.set(
+                properties, seconds + Math.toIntExact(LOGIN.minus(HANDSHAKE).toSeconds()));
+        return connectToSender(server, properties, silence);
+    }
+
+    private static Connection connectToSender(URI server, Properties properties, Duration silence) throws SQLException {
         PGProperty.REPLICATION.set(properties, "database");
         PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
         return connect(server, properties, silence);
@@ -145,8 +166,9 @@ public final class PostgresConnections {
     private Properties properties(URI server, Purpose purpose) {
         Properties properties = new Properties();
         PGProperty.USER.set(properties, access.user());
-        if (access.password() != null) {
-            PGProperty.PASSWORD.set(properties, access.password());
+        String password = password(server);
+        if (password != null) {
+            PGProperty.PASSWORD.set(properties, password);
         }
         String user = server.getUserInfo();
         if (user != null) {
@@ -168,11 +190,34 @@ public final class PostgresConnections {
             PGProperty.OPTIONS.set(properties, OWN_SETTINGS);
         }
         PGProperty.SSL_MODE.set(properties, Objects.requireNonNullElse(access.sslMode(), USUAL_TLS));
-        ServerAddress.parameters(server).forEach(properties::setProperty);
+        ServerAddress.parameters(server).forEach((name, value) -> {
+            if (name.startsWith("ssl")) {
+                properties.setProperty(name, value);
+            }
+        });
+        Optional<String> sockets = ServerAddress.socketFolder(server);
+        if (sockets.isPresent()) {
+            // As with libpq, there is no TLS on a socket.
+            PGProperty.SSL_MODE.set(properties, "disable");
+            PGProperty.SOCKET_FACTORY.set(properties, UnixSockets.class.getName());
+            PGProperty.SOCKET_FACTORY_ARG.set(properties, "%s/.s.PGSQL.%d".formatted(sockets.get(), server.getPort()));
+        }
         if (!PROVING_TLS.contains(Objects.requireNonNull(PGProperty.SSL_MODE.getOrDefault(properties)))) {
             PGProperty.REQUIRE_AUTH.set(properties, NO_PASSWORD_SENT);
         }
         return properties;
+    }
+
+    /** A service that was removed from its file has no password, which the server then reports. */
+    private @Nullable String password(URI server) {
+        String service = ServerAddress.parameters(server).get("service");
+        try {
+            return service == null
+                    ? access.password()
+                    : access.services().find(service).get("password");
+        } catch (TypedAddresses.RefusedAddress _) {
+            return access.password();
+        }
     }
 
     private static String url(URI server) {
@@ -187,7 +232,7 @@ public final class PostgresConnections {
      */
     public ConnectionString login(URI server) {
         String user = Objects.requireNonNullElse(server.getUserInfo(), access.user());
-        String password = access.password();
+        String password = password(server);
         if (password == null) {
             password = PgPassParser.getPassword(server.getHost(), String.valueOf(server.getPort()), "postgres", user);
         }

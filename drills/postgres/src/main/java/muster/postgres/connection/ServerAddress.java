@@ -7,54 +7,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Validates server addresses. Besides host, port, database and role, an address may contain only TLS parameters. Muster sets all other
- * parameters itself. Passwords are not allowed, because everyone who can read the address would see them.
+ * The URI of one server, as {@link TypedAddresses} makes it. Besides host, port, database and role, it has only TLS parameters, the folder of a
+ * socket, and the service that has its password. A password is not allowed, because everyone who can read the address would see it.
  */
 public final class ServerAddress {
 
-    /** The same names as in libpq's URLs. */
-    private static final List<String> PARAMETERS = List.of("sslmode", "sslrootcert", "sslcert", "sslkey");
+    static final int USUAL_PORT = 5432;
 
-    private static final List<String> MODES =
-            List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
+    static final List<String> MODES = List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
-    private static final Pattern USER = Pattern.compile("^(?:[a-z]+://)?([^/?#@]*)@", Pattern.CASE_INSENSITIVE);
+    private static final Pattern USER = Pattern.compile("(?:^|,|://)([^/?#@,]*(?::(?!\\d+,)[^/?#@]*)?)@");
     private static final Pattern PASSWORD = Pattern.compile("pass(word|wd|phrase)?\\s*=", Pattern.CASE_INSENSITIVE);
 
     private ServerAddress() {}
 
     /** True if a text contains a password where an address could have one. The text need not be a valid address. */
     public static boolean holdsPassword(String text) {
-        Matcher user = USER.matcher(text);
-        return (user.find() && user.group(1).contains(":"))
+        return USER.matcher(text).results().anyMatch(user -> user.group(1).contains(":"))
                 || PASSWORD.matcher(decoded(text)).find();
     }
 
-    /** Removes everything up to the last {@code @}, because it may contain a password. The rest is safe to print. */
-    public static String withoutUser(String text) {
-        return text.substring(text.lastIndexOf('@') + 1);
-    }
-
-    /**
-     * Describes the first invalid parameter of an address; empty if all are valid.
-     *
-     * @param address an address without a password
-     */
-    public static Optional<String> findInvalidParameter(URI address) {
-        for (Map.Entry<String, String> parameter : parameters(address).entrySet()) {
-            if (!PARAMETERS.contains(parameter.getKey())) {
-                return Optional.of("%s is none of %s".formatted(parameter.getKey(), String.join(", ", PARAMETERS)));
-            }
-            if (parameter.getKey().equals("sslmode") && !isMode(parameter.getValue())) {
-                return Optional.of(
-                        "sslmode %s is none of %s".formatted(parameter.getValue(), String.join(", ", MODES)));
-            }
-        }
-        return Optional.empty();
+    /** Returns the folder of the server's Unix socket; empty if it is reached by TCP. */
+    public static Optional<String> socketFolder(URI address) {
+        return Optional.ofNullable(parameters(address).get("host"));
     }
 
     /** True if libpq accepts this value for {@code sslmode}. */

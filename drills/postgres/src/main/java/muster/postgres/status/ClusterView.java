@@ -112,7 +112,9 @@ final class ClusterView {
         String slot = facts == null ? server.name() : facts.replay().slotWanted();
         ReplayState.Upstream upstream = facts == null ? null : facts.replay().upstream();
         return standby.name().equals(server.name())
-                || (upstream != null && !upstream.name().isEmpty() && upstream.name().equals(standby.name()))
+                || (upstream != null
+                        && !upstream.name().isEmpty()
+                        && upstream.name().equals(standby.name()))
                 || (!standby.slot().isEmpty() && standby.slot().equals(slot))
                 || (facts != null
                         && !standby.name().isEmpty()

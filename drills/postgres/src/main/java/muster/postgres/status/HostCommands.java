@@ -54,7 +54,8 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
     public Suggestion sqlWithoutConnection(Member server, String role, List<String> statements) {
         String address = address(server.client(), role, server.client().getPath());
         return Suggestion.of(
-                "psql %s%s", address + (address.contains("?") ? "&" : "?") + "replication=database", options(statements));
+                "psql %s%s",
+                address + (address.contains("?") ? "&" : "?") + "replication=database", options(statements));
     }
 
     @Override
@@ -92,7 +93,8 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
                 : on(
                         server,
                         Suggestion.of(
-                                "sudo -u postgres %s restart -D %s -l %s", programs + "/pg_ctl", folder, folder + "/server.log"));
+                                "sudo -u postgres %s restart -D %s -l %s",
+                                programs + "/pg_ctl", folder, folder + "/server.log"));
     }
 
     /** Returns a command for a server's host. The remote shell splits it again, so that one with quotes needs another pair. */

@@ -25,7 +25,8 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                 .orElse(Map.of());
         Map<String, Integer> tooLow = new LinkedHashMap<>();
         for (String name : ServerLimits.SHARED_SIZES) {
-            int needed = Math.max(primary.getOrDefault(name, 0), pause.required().getOrDefault(name, 0));
+            int needed =
+                    Math.max(primary.getOrDefault(name, 0), pause.required().getOrDefault(name, 0));
             if (needed > facts.limits().sizes().getOrDefault(name, needed)) {
                 tooLow.put(name, needed);
             }
@@ -36,8 +37,7 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             findings.add(
                     PostgresFinding.Kind.REPLAY_PAUSED,
                     "%s; it has a recovery target, at which resuming promotes it".formatted(message),
-                    commands.managerOverview()
-                            .orElseGet(() -> thenRestart(standby, AdminSql.set(pause.target(), ""))));
+                    commands.managerOverview().orElseGet(() -> thenRestart(standby, AdminSql.set(pause.target(), ""))));
         } else if (primary.isEmpty() && pause.required().isEmpty()) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_PAUSED,
@@ -60,12 +60,14 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
         if (commands.managerOverview().isPresent()) {
             step = restart(standby);
         } else if (argument.isPresent()) {
-            step = Suggestion.of("raise %s among the arguments that start %s, and restart it", argument.get(), standby.name());
+            step = Suggestion.of(
+                    "raise %s among the arguments that start %s, and restart it", argument.get(), standby.name());
         } else {
             step = thenRestart(
                     standby,
                     tooLow.entrySet().stream()
-                            .map(each -> AdminSql.set(each.getKey(), each.getValue().toString()))
+                            .map(each ->
+                                    AdminSql.set(each.getKey(), each.getValue().toString()))
                             .toArray(String[]::new));
         }
         findings.add(

@@ -40,7 +40,8 @@ final class PostgresDiagnosis {
         if (commands instanceof ManagedHostCommands managed) {
             diagnosis.findings.add(
                     PostgresFinding.Kind.MANAGED,
-                    "%s manages these servers: start, promote and configure them only through it".formatted(managed.manager().title()));
+                    "%s manages these servers: start, promote and configure them only through it"
+                            .formatted(managed.manager().title()));
         }
         cluster.subscribers()
                 .forEach((subscriber, publisher) -> diagnosis.findings.add(
@@ -93,14 +94,16 @@ final class PostgresDiagnosis {
         List<ServerReply> silent =
                 cluster.servers().stream().filter(server -> !server.answers()).toList();
         String message = "every server that answers is in recovery: nothing can be written";
-        Optional<String> upstream = Optional.ofNullable(best.requireFacts().replay().upstream())
+        Optional<String> upstream = Optional.ofNullable(
+                        best.requireFacts().replay().upstream())
                 .map(ReplayState.Upstream::sender)
                 .filter(sender -> commands instanceof HostCommands && !sender.isEmpty() && !cluster.wasAsked(sender));
         Optional<Suggestion> manager = commands.managerOverview();
         if (manager.isPresent()) {
             findings.add(
                     PostgresFinding.Kind.NO_PRIMARY,
-                    message + "; promote none by hand: their manager does, once it reaches its own store and a server that it trusts",
+                    message
+                            + "; promote none by hand: their manager does, once it reaches its own store and a server that it trusts",
                     manager.get());
         } else if (silent.isEmpty() && upstream.isPresent()) {
             findings.add(
@@ -177,7 +180,10 @@ final class PostgresDiagnosis {
                                                                         - at.lsn())))
                                                 .collect(Collectors.joining(" and "))))
                         .orElseGet(() -> "%s both accept writes; their timeline histories show no fork".formatted(who)),
-                commands.reconcile().orElseGet(() -> commands instanceof ManagedHostCommands managed ? managed.manager().endSplitBrain() : fence(primaries)));
+                commands.reconcile()
+                        .orElseGet(() -> commands instanceof ManagedHostCommands managed
+                                ? managed.manager().endSplitBrain()
+                                : fence(primaries)));
         fork.ifPresent(at -> {
             checkRewind(primaries.getFirst(), primaries.getLast(), at);
             checkRewind(primaries.getLast(), primaries.getFirst(), at);

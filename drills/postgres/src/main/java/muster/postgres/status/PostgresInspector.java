@@ -105,7 +105,7 @@ public final class PostgresInspector implements AutoCloseable {
         try {
             facts = last == null ? queryAgain(member, deadline) : askAgain(member, last, deadline);
         } catch (SQLException e) {
-            failure = ServerFailure.of(member, role(member), e, deadline, commands);
+            failure = ServerFailure.of(member, role(member), e, Duration.ofNanos(System.nanoTime() - before), commands);
         }
         return new Answer(facts, failure, addresses(member), System.nanoTime() - before);
     }
@@ -125,8 +125,7 @@ public final class PostgresInspector implements AutoCloseable {
     }
 
     private ServerFacts queryAgain(Member member, Duration deadline) throws SQLException {
-        Connection connection =
-                connections.openReplication(member.client(), PostgresConnections.Purpose.POLL, deadline);
+        Connection connection = connections.openForStatus(member.client(), deadline);
         try {
             PoolerCheck.requireServer(connection, member.client().getPort());
             ServerFacts facts = ServerQuery.ask(connection, names);

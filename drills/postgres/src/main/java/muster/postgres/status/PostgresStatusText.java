@@ -21,7 +21,8 @@ final class PostgresStatusText {
      * @param promoter what promotes a standby after the primary is lost; empty if a person does
      */
     PostgresStatusText(ClusterView cluster, List<PostgresFinding> findings, String promoter) {
-        this.promoter = promoter.isEmpty() && findings.stream().anyMatch(finding -> finding.kind() == PostgresFinding.Kind.MANAGED)
+        this.promoter = promoter.isEmpty()
+                        && findings.stream().anyMatch(finding -> finding.kind() == PostgresFinding.Kind.MANAGED)
                 ? cluster.manager().orElseThrow().title() + ", unless it is paused,"
                 : promoter;
         this.cluster = cluster;
@@ -84,7 +85,8 @@ final class PostgresStatusText {
                                 standby.address().isEmpty() ? "" : " at " + standby.address(),
                                 sender))));
         for (ServerReply server : cluster.servers()) {
-            otherReceivers(server).forEach(receiver -> parts.add("%s from %s".formatted(describe(receiver), server.name())));
+            otherReceivers(server)
+                    .forEach(receiver -> parts.add("%s from %s".formatted(describe(receiver), server.name())));
         }
         return parts.isEmpty() ? "no standby answers" : String.join("; ", parts);
     }
@@ -212,7 +214,10 @@ final class PostgresStatusText {
         }
         if (facts.waitedFor().size() > wanted.count()) {
             return "%s; each commit is on any %d of %s, so only the one with the most WAL has every acknowledged commit: compare them first"
-                    .formatted(promoted, wanted.count(), facts.waitedFor().stream().map(this::name).collect(Collectors.joining(", ")));
+                    .formatted(
+                            promoted,
+                            wanted.count(),
+                            facts.waitedFor().stream().map(this::name).collect(Collectors.joining(", ")));
         }
         boolean all = waitedFor.containsAll(names);
         return "%s; %s every acknowledged commit%s"
@@ -233,7 +238,11 @@ final class PostgresStatusText {
                                 server -> !server.answers() && server.contact().up());
         if (!hidden && !otherReceivers(primary).isEmpty()) {
             return "no loss: %s has no standby; %s cannot be promoted"
-                    .formatted(primary.name(), otherReceivers(primary).stream().map(PostgresStatusText::describe).collect(Collectors.joining(" and ")));
+                    .formatted(
+                            primary.name(),
+                            otherReceivers(primary).stream()
+                                    .map(PostgresStatusText::describe)
+                                    .collect(Collectors.joining(" and ")));
         }
         return hidden
                 ? "unknown: not every server could be checked"

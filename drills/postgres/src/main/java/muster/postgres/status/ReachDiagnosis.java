@@ -73,7 +73,8 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
 
     private void down(ServerReply reply, ServerFailure failure) {
         // Without standby.signal, a former primary starts as a second one.
-        boolean failedOver = cluster.primaries().stream().anyMatch(primary -> primary.requireFacts().timeline() > 1);
+        boolean failedOver = cluster.primaries().stream()
+                .anyMatch(primary -> primary.requireFacts().timeline() > 1);
         Suggestion start = failedOver ? commands.startAsStandby(reply.server()) : commands.start(reply.server());
         findings.add(
                 PostgresFinding.Kind.SERVER_DOWN,
@@ -164,7 +165,10 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                         .formatted(role, servers.stream().map(ServerReply::name).collect(Collectors.joining(", "))),
                 cluster.primaries().stream()
                         .findFirst()
-                        .map(primary -> commands.sql(primary.server(), primary.requireFacts().identity().superuser(), List.of(grant)))
+                        .map(primary -> commands.sql(
+                                primary.server(),
+                                primary.requireFacts().identity().superuser(),
+                                List.of(grant)))
                         .orElseGet(() -> Suggestion.of("on the primary, as a superuser: psql -c %s", grant)));
     }
 

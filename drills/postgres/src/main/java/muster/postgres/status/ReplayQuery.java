@@ -1,17 +1,17 @@
 package muster.postgres.status;
 
-import muster.postgres.connection.ConnectionString;
-import muster.postgres.ServerNames;
-import java.nio.ByteOrder;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
+import java.nio.ByteOrder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import muster.postgres.ServerNames;
+import muster.postgres.connection.ConnectionString;
 import muster.postgres.wal.Lsn;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,8 @@ final class ReplayQuery {
      * @param received the LSN up to which it has received WAL
      * @param replayed the LSN up to which it has replayed WAL
      */
-    static ReplayState ask(Statement statement, ReplayState.@Nullable Stream stream, long received, long replayed, ServerNames names)
+    static ReplayState ask(
+            Statement statement, ReplayState.@Nullable Stream stream, long received, long replayed, ServerNames names)
             throws SQLException {
         ReplayState replay;
         boolean readsFiles;
@@ -76,7 +77,9 @@ final class ReplayQuery {
                     Objects.requireNonNullElse(row.getString("slot"), ""),
                     upstream(Objects.requireNonNullElse(row.getString("upstream"), ""), names),
                     row.getBoolean("archive"),
-                    row.getBoolean("paused") ? new ReplayState.Pause(Objects.requireNonNullElse(row.getString("target"), ""), Map.of()) : null,
+                    row.getBoolean("paused")
+                            ? new ReplayState.Pause(Objects.requireNonNullElse(row.getString("target"), ""), Map.of())
+                            : null,
                     row.getLong("delay_millis") / 1e3,
                     null);
             readsFiles = row.getBoolean("reads_files");
@@ -112,7 +115,9 @@ final class ReplayQuery {
         try (ResultSet row = statement.executeQuery(CONTROL_FILE)) {
             row.next();
             ByteBuffer control = ByteBuffer.wrap(row.getBytes(1)).order(ByteOrder.LITTLE_ENDIAN);
-            for (int at = 4 * Double.BYTES; at + Double.BYTES <= control.limit() && required.isEmpty(); at += Double.BYTES) {
+            for (int at = 4 * Double.BYTES;
+                    at + Double.BYTES <= control.limit() && required.isEmpty();
+                    at += Double.BYTES) {
                 if (control.getDouble(at) == FLOAT_FORMAT) {
                     control.position(at - SIZES_BEFORE_FORMAT);
                     ServerLimits.SHARED_SIZES.forEach(name -> required.put(name, control.getInt()));

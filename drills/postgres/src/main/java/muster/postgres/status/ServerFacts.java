@@ -1,7 +1,7 @@
 package muster.postgres.status;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import muster.engine.command.ForeignText;
 import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +42,9 @@ record ServerFacts(
         List<Standby> standbys,
         List<Slot> slots,
         RewindCheck rewind,
- ServerLimits limits,
- List<String> subscriptions,
- @Nullable ServerManager manager) {
+        ServerLimits limits,
+        List<String> subscriptions,
+        @Nullable ServerManager manager) {
 
     /** Replaces line breaks in the server's texts, so that each fits on one line. */
     ServerFacts {
@@ -102,7 +102,7 @@ record ServerFacts(
      * @param wordSeconds the time since the standby's last report
      */
     record Standby(
- Receiver kind,
+            Receiver kind,
             String name,
             String address,
             String slot,
@@ -156,7 +156,10 @@ record ServerFacts(
                 clients,
                 standbys,
                 slots,
-                rewind, limits, subscriptions, manager);
+                rewind,
+                limits,
+                subscriptions,
+                manager);
     }
 
     Optional<ServerManager> managedBy() {

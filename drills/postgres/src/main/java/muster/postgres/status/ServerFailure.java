@@ -4,11 +4,13 @@ import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 import muster.postgres.connection.PostgresOutcomes;
+import muster.postgres.connection.ServerAddress;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
@@ -49,15 +51,20 @@ record ServerFailure(
      *
      * @param server the queried server
      * @param role the role that was used
-     * @param deadline the limit for each answer
+     * @param waited how long it took until the error
      */
     static ServerFailure of(
-            Member server, String role, SQLException error, Duration deadline, OperatorCommands commands) {
+            Member server, String role, SQLException error, Duration waited, OperatorCommands commands) {
         if (PostgresOutcomes.silent(error)) {
             return new ServerFailure(
-                    Reachability.NO_ANSWER, "no answer within %d ms".formatted(deadline.toMillis()), null);
+                    Reachability.NO_ANSWER, "no answer within %d ms".formatted(waited.toMillis() / 100 * 100), null);
         }
         String message = PostgresOutcomes.describe(error);
+        Optional<String> sockets = ServerAddress.socketFolder(server.client());
+        if (sockets.isPresent() && PostgresOutcomes.connectionRefused(error)) {
+            message = "no server accepts connections at %s/.s.PGSQL.%d"
+                    .formatted(ForeignText.line(sockets.get()), server.client().getPort());
+        }
         if (caused(error, UnknownHostException.class)) {
             return new ServerFailure(
                     Reachability.NO_ANSWER, "unknown host " + message, Suggestion.of("correct the name of the host"));

@@ -15,7 +15,14 @@ import muster.engine.command.ForeignText;
  * @param programs the folder of its programs; empty if the role may not read it
  */
 record ServerIdentity(
-        String system, long started, int port, String folder, String clusterName, String superuser, String log, String programs) {
+        String system,
+        long started,
+        int port,
+        String folder,
+        String clusterName,
+        String superuser,
+        String log,
+        String programs) {
 
     /** Replaces line breaks in the server's texts, so that each fits on one line. */
     ServerIdentity {

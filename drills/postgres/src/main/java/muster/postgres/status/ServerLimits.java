@@ -29,7 +29,11 @@ record ServerLimits(
 
     /** The settings that must be at least as high on a standby as on its primary, in the order of the control file. */
     static final List<String> SHARED_SIZES = List.of(
-            "max_connections", "max_worker_processes", "max_wal_senders", "max_prepared_transactions", "max_locks_per_transaction");
+            "max_connections",
+            "max_worker_processes",
+            "max_wal_senders",
+            "max_prepared_transactions",
+            "max_locks_per_transaction");
 
     private static final String LIMITS = """
             SELECT (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend') AS connected,
@@ -46,8 +50,9 @@ record ServerLimits(
                     WHERE name = 'default_transaction_read_only' AND source = 'database' AND setting = 'on') AS read_only_database
             FROM pg_database d ORDER BY age(d.datfrozenxid) DESC LIMIT 1""";
 
-    private static final String SIZES = "SELECT name, setting::integer, source = 'command line' FROM pg_settings WHERE name IN ('%s')"
-            .formatted(String.join("', '", SHARED_SIZES));
+    private static final String SIZES =
+            "SELECT name, setting::integer, source = 'command line' FROM pg_settings WHERE name IN ('%s')"
+                    .formatted(String.join("', '", SHARED_SIZES));
 
     /** Replaces line breaks in the database's name. */
     ServerLimits {
@@ -103,7 +108,9 @@ record ServerLimits(
                             row.getBoolean("archive_fails")),
                     Objects.requireNonNullElse(row.getString("read_only_database"), ""),
                     sizes,
-                    SHARED_SIZES.stream().filter(name -> fixed.getOrDefault(name, false)).toList());
+                    SHARED_SIZES.stream()
+                            .filter(name -> fixed.getOrDefault(name, false))
+                            .toList());
         }
     }
 }

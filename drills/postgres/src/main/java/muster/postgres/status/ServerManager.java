@@ -49,8 +49,24 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
 
     /** Parents that start a server once, or only inherited it. What systemd does is checked by the server's service. */
     private static final Set<String> PASSIVE_PARENTS = Set.of(
-            "", "systemd", "init", "tini", "dumb-init", "sh", "dash", "bash", "zsh", "fish", "su", "sudo", "runuser", "xargs", "pg_ctl", "sshd",
-            "tmux", "screen");
+            "",
+            "systemd",
+            "init",
+            "tini",
+            "dumb-init",
+            "sh",
+            "dash",
+            "bash",
+            "zsh",
+            "fish",
+            "su",
+            "sudo",
+            "runuser",
+            "xargs",
+            "pg_ctl",
+            "sshd",
+            "tmux",
+            "screen");
 
     /** The managers that Muster can name. */
     public enum Kind {
@@ -104,8 +120,8 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
 
     /** Returns the manager of a server on a host; empty if it has none. If the server lets nobody in, only the processes decide. */
     public static Optional<ServerManager> find(Member server, PostgresAccess access, Processes processes) {
-        try (Connection connection =
-                        new PostgresConnections(access).open(server.client(), PostgresConnections.Purpose.ADMIN, DEADLINE);
+        try (Connection connection = new PostgresConnections(access)
+                        .open(server.client(), PostgresConnections.Purpose.ADMIN, DEADLINE);
                 Statement statement = connection.createStatement()) {
             return find(statement, processes);
         } catch (SQLException _) {
@@ -117,7 +133,10 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
     static Optional<ServerManager> find(Statement statement, Processes processes) throws SQLException {
         try (ResultSet row = statement.executeQuery(TRACES)) {
             row.next();
-            List<String> sessions = text(row, "sessions").lines().filter(name -> !name.isEmpty()).toList();
+            List<String> sessions = text(row, "sessions")
+                    .lines()
+                    .filter(name -> !name.isEmpty())
+                    .toList();
             String configuredBy = text(row, "configured_by");
             String cluster = text(row, "cluster_name");
             String member = ConnectionString.parse(text(row, "upstream"))
@@ -136,12 +155,14 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
     }
 
     private static Optional<ServerManager> byProcesses(Processes processes, Stream<Kind> kinds) {
-        return kinds.filter(kind -> !kind.program.isEmpty() && processes.programs().contains(kind.program))
+        return kinds.filter(
+                        kind -> !kind.program.isEmpty() && processes.programs().contains(kind.program))
                 .findFirst()
                 .map(kind -> new ServerManager(kind, kind.title, kind.program + " runs on its host", "", ""))
                 .or(() -> Optional.of(processes.parent())
                         .filter(parent -> !PASSIVE_PARENTS.contains(parent))
-                        .map(parent -> new ServerManager(Kind.OTHER, parent, "it is the server's parent process", "", "")));
+                        .map(parent ->
+                                new ServerManager(Kind.OTHER, parent, "it is the server's parent process", "", "")));
     }
 
     private static String text(ResultSet row, String column) throws SQLException {
@@ -198,7 +219,9 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
 
     /** Without a member, patronictl asks for one. */
     private Suggestion forMember(String verb) {
-        return member.isEmpty() || cluster.isEmpty() ? patronictl(verb) : Suggestion.of("%s %s", patronictl(verb), member);
+        return member.isEmpty() || cluster.isEmpty()
+                ? patronictl(verb)
+                : Suggestion.of("%s %s", patronictl(verb), member);
     }
 
     private Suggestion patronictl(String verb) {

@@ -115,8 +115,10 @@ final class ServerQuery {
         String oldest = permitted(OLDEST_LOG);
         String log = permitted(LOG_FILE);
         String programs = Objects.requireNonNullElse(permitted(PROGRAMS), "");
-        ServerLimits limits = ServerLimits.ask(statement, Long.parseLong(Objects.requireNonNullElse(permitted(UNARCHIVED), "0")));
-        ServerManager manager = ServerManager.find(statement, ServerManager.Processes.UNKNOWN).orElse(null);
+        ServerLimits limits =
+                ServerLimits.ask(statement, Long.parseLong(Objects.requireNonNullElse(permitted(UNARCHIVED), "0")));
+        ServerManager manager =
+                ServerManager.find(statement, ServerManager.Processes.UNKNOWN).orElse(null);
         ServerFacts facts;
         try (ResultSet row = statement.executeQuery(STATE)) {
             row.next();
@@ -144,14 +146,18 @@ final class ServerQuery {
                             row.getBoolean("checksums"),
                             row.getBoolean("full_page_writes"),
                             oldest == null ? null : beginning(oldest, row.getLong("segment_bytes"))),
- limits, List.of(text(row, "subscriptions").split(" ")), manager);
+                    limits,
+                    List.of(text(row, "subscriptions").split(" ")),
+                    manager);
         }
         return facts.recovering()
-                ? facts.with(ReplayQuery.ask(statement, facts.replay().stream(), facts.written(), facts.replayed(), names))
+                ? facts.with(
+                        ReplayQuery.ask(statement, facts.replay().stream(), facts.written(), facts.replayed(), names))
                 : facts;
     }
 
-    private static ServerIdentity identity(String system, ResultSet row, @Nullable String log, String programs) throws SQLException {
+    private static ServerIdentity identity(String system, ResultSet row, @Nullable String log, String programs)
+            throws SQLException {
         String folder = text(row, "folder");
         String file = Objects.requireNonNullElse(log, "");
         return new ServerIdentity(
@@ -161,7 +167,8 @@ final class ServerQuery {
                 folder,
                 text(row, "cluster_name"),
                 text(row, "superuser"),
-                file.isEmpty() || file.startsWith("/") ? file : folder + "/" + file, programs);
+                file.isEmpty() || file.startsWith("/") ? file : folder + "/" + file,
+                programs);
     }
 
     private String history(int timeline) throws SQLException {
@@ -186,7 +193,7 @@ final class ServerQuery {
         try (ResultSet row = statement.executeQuery(STANDBYS)) {
             while (row.next()) {
                 standbys.add(new ServerFacts.Standby(
-ServerFacts.Receiver.valueOf(text(row, "kind")),
+                        ServerFacts.Receiver.valueOf(text(row, "kind")),
                         text(row, "application_name"),
                         text(row, "address"),
                         text(row, "slot_name"),

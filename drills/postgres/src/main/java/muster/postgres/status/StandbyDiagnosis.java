@@ -103,7 +103,10 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                     message + " (primary_conninfo is empty)",
                     follow(standby, primary.get()));
         } else if (primary.isPresent() && followsSilentServer(replay)) {
-            findings.add(PostgresFinding.Kind.ZOMBIE_STANDBY, message + " (its upstream server is down)", follow(standby, primary.get()));
+            findings.add(
+                    PostgresFinding.Kind.ZOMBIE_STANDBY,
+                    message + " (its upstream server is down)",
+                    follow(standby, primary.get()));
         } else if (primary.isPresent() && SlotDiagnosis.lacks(primary.get(), replay.slotWanted())) {
             findings.add(PostgresFinding.Kind.ZOMBIE_STANDBY, message);
         } else {
@@ -120,7 +123,8 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         return commands instanceof HostCommands
                 && upstream != null
                 && cluster.servers().stream()
-                        .anyMatch(server -> server.contact() == Reachability.NO_ANSWER && server.name().equals(upstream.sender()));
+                        .anyMatch(server -> server.contact() == Reachability.NO_ANSWER
+                                && server.name().equals(upstream.sender()));
     }
 
     private void replay(ServerReply standby, ServerFacts facts) {
@@ -128,9 +132,12 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         String behind = ByteSize.describe(facts.written() - facts.replayed());
         ReplayState.Pause pause = replay.pause();
         if (pause != null) {
-            new PauseDiagnosis(cluster, commands, findings).explain(standby, pause,
-                    "%s has paused its replay: its reads become stale, %s behind what it received"
-                            .formatted(standby.name(), behind));
+            new PauseDiagnosis(cluster, commands, findings)
+                    .explain(
+                            standby,
+                            pause,
+                            "%s has paused its replay: its reads become stale, %s behind what it received"
+                                    .formatted(standby.name(), behind));
         } else if (replay.delaySeconds() > 0) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_DELAYED,

@@ -57,7 +57,9 @@ final class StatusRows {
                 reply.name(),
                 reply.server().client().toString(),
                 true,
-                cluster.subscribers().containsKey(reply.name()) ? "subscriber" : facts.recovering() ? "standby" : "primary",
+                cluster.subscribers().containsKey(reply.name())
+                        ? "subscriber"
+                        : facts.recovering() ? "standby" : "primary",
                 facts.identity().system(),
                 facts.timeline(),
                 Lsn.format(facts.recovering() ? facts.replayed() : facts.written()),

@@ -20,7 +20,9 @@ public record SynchronousStandbys(boolean quorum, int count, String names) {
         Matcher counted = COUNTED.matcher(setting.strip());
         return counted.matches()
                 ? new SynchronousStandbys(
-                        "ANY".equalsIgnoreCase(counted.group(1)), Integer.parseInt(counted.group(2)), counted.group(3).strip())
+                        "ANY".equalsIgnoreCase(counted.group(1)),
+                        Integer.parseInt(counted.group(2)),
+                        counted.group(3).strip())
                 : new SynchronousStandbys(false, setting.isBlank() ? 0 : 1, setting.strip());
     }
 

@@ -57,7 +57,8 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                             primary.name(),
                             connected == 0
                                     ? "no synchronous standby is connected"
-                                    : "it needs %d synchronous standbys, and has %d".formatted(wanted.count(), connected));
+                                    : "it needs %d synchronous standbys, and has %d"
+                                            .formatted(wanted.count(), connected));
         } else {
             return;
         }
@@ -76,8 +77,7 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             findings.add(
                     PostgresFinding.Kind.COMMITS_WAIT,
                     message,
-                    commands.managerOverview()
-                            .orElseGet(() -> sql(primary, AdminSql.waitFor(fewer), AdminSql.RELOAD)));
+                    commands.managerOverview().orElseGet(() -> sql(primary, AdminSql.waitFor(fewer), AdminSql.RELOAD)));
         }
     }
 
@@ -107,7 +107,10 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
     private void connections(ServerReply primary) {
         ServerLimits.Connections connections = primary.requireFacts().limits().connections();
         String figures = "%d of %d connections for ordinary roles are in use (max_connections is %d)"
-                .formatted(Math.min(connections.used(), connections.ordinary()), connections.ordinary(), connections.most());
+                .formatted(
+                        Math.min(connections.used(), connections.ordinary()),
+                        connections.ordinary(),
+                        connections.most());
         if (connections.used() >= connections.ordinary()) {
             findings.add(
                     PostgresFinding.Kind.NO_CONNECTION,
@@ -131,7 +134,9 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                             .formatted(
                                     primary.name(),
                                     ByteSize.describe(archive.waitingBytes()),
-                                    archive.fails() ? "cannot archive: archive_command fails or is empty" : "has not archived yet",
+                                    archive.fails()
+                                            ? "cannot archive: archive_command fails or is empty"
+                                            : "has not archived yet",
                                     ByteSize.describe(archive.usualBytes())),
                     commands.log(primary.server(), facts.identity().log()));
         }

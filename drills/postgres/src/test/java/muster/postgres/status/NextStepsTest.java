@@ -57,7 +57,9 @@ class NextStepsTest {
             cluster.restartWith("p1", "max_connections = 8");
             Member primary = cluster.servers.member("p1");
             cluster.set("p1", "default_transaction_read_only = on");
-            assertThat(cluster.await(status -> assertThat(status.summary()).startsWith("READ-ONLY")).exit()).isOne();
+            assertThat(cluster.await(status -> assertThat(status.summary()).startsWith("READ-ONLY"))
+                            .exit())
+                    .isOne();
             cluster.solve(Kind.READ_ONLY, "refuses writes");
             cluster.servers.sql("p1", "ALTER DATABASE muster SET default_transaction_read_only = on");
             cluster.solve(Kind.READ_ONLY, "for the database muster");
@@ -75,10 +77,12 @@ class NextStepsTest {
             }
 
             cluster.set("p1", "synchronous_standby_names = 'ANY 1 (p2, p3)'");
-            cluster.await(status -> assertThat(status.tolerates()).contains("any 1 of p2, p3", "the one with the most WAL"));
+            cluster.await(
+                    status -> assertThat(status.tolerates()).contains("any 1 of p2, p3", "the one with the most WAL"));
             cluster.set("p1", "synchronous_standby_names = 'ANY 3 (p2, p3, gone)'");
             cluster.solve(Kind.COMMITS_WAIT, "needs 3 synchronous standbys, and has 2");
-            assertThat(cluster.servers.sql("p1", "SHOW synchronous_standby_names")).isEqualTo("ANY 2 (p2, p3, gone)");
+            assertThat(cluster.servers.sql("p1", "SHOW synchronous_standby_names"))
+                    .isEqualTo("ANY 2 (p2, p3, gone)");
             cluster.set("p1", "synchronous_standby_names = 'gone'");
             cluster.solve(Kind.COMMITS_WAIT, "no synchronous standby");
             assertThat(cluster.servers.sql("p1", "CREATE TABLE written ()")).isEmpty();
@@ -94,19 +98,26 @@ class NextStepsTest {
 
             cluster.stop("p1");
             List<Member> standbys = servers.members().subList(1, 3);
-            TypedSteps.await(standbys, PostgresAccess.lab(), status -> assertThat(status.next())
-                    .as("their upstream server may still be a primary")
-                    .singleElement()
-                    .asString()
-                    .startsWith("muster status"));
+            TypedSteps.await(
+                    standbys,
+                    PostgresAccess.lab(),
+                    status -> assertThat(status.next())
+                            .as("their upstream server may still be a primary")
+                            .singleElement()
+                            .asString()
+                            .startsWith("muster status"));
             cluster.set("p2", "primary_conninfo = ''");
-            cluster.type(TypedSteps.await(standbys, PostgresAccess.lab(), status -> assertThat(status.next())
-                            .anyMatch(step -> step.contains("pg_promote")))
+            cluster.type(TypedSteps.await(
+                            standbys,
+                            PostgresAccess.lab(),
+                            status -> assertThat(status.next()).anyMatch(step -> step.contains("pg_promote")))
                     .next()
                     .getFirst());
 
-            cluster.set("p3", "primary_conninfo = 'host=127.0.0.1 port=%d user=muster password=secret application_name=own'"
-                    .formatted(servers.member("p1").client().getPort()));
+            cluster.set(
+                    "p3",
+                    "primary_conninfo = 'host=127.0.0.1 port=%d user=muster password=secret application_name=own'"
+                            .formatted(servers.member("p1").client().getPort()));
             String follow = cluster.step(Kind.ZOMBIE_STANDBY, "its upstream server is down");
             assertThat(follow).doesNotContain("secret");
             cluster.type(follow);
@@ -116,7 +127,9 @@ class NextStepsTest {
 
             String start = cluster.step(Kind.SERVER_DOWN, "p1");
             assertThat(start).startsWith("create the empty file standby.signal");
-            cluster.type("touch " + ShellCommand.quote(servers.data("p1").resolve("standby.signal").toString()));
+            cluster.type("touch "
+                    + ShellCommand.quote(
+                            servers.data("p1").resolve("standby.signal").toString()));
             cluster.type(start.substring(start.indexOf("then: ") + "then: ".length()));
             cluster.solve(Kind.ZOMBIE_STANDBY, "primary_conninfo is empty");
 
@@ -128,21 +141,28 @@ class NextStepsTest {
 
     @Test
     void missingRightsAndDeadSlots_areMendedByTheStep() throws Exception {
-        try (TypedSteps cluster = new TypedSteps(PostgresServers.start(1, "wal_level=logical", "max_slot_wal_keep_size=1MB"))) {
+        try (TypedSteps cluster =
+                new TypedSteps(PostgresServers.start(1, "wal_level=logical", "max_slot_wal_keep_size=1MB"))) {
             PostgresServers servers = cluster.servers;
             servers.sql("p1", "CREATE ROLE postgres SUPERUSER LOGIN");
             servers.sql("p1", "CREATE ROLE \"Ann B\" LOGIN");
             servers.sql("p1", "ALTER ROLE \"Ann B\" SET default_transaction_read_only = on");
             PostgresAccess ann = new PostgresAccess("Ann B", null);
             for (String words : List.of("REPLICATION", "pg_monitor")) {
-                cluster.type(TypedSteps.await(servers.members(), ann, status -> assertThat(status.next())
-                                .singleElement()
-                                .asString()
-                                .contains(words))
+                cluster.type(TypedSteps.await(
+                                servers.members(),
+                                ann,
+                                status -> assertThat(status.next())
+                                        .singleElement()
+                                        .asString()
+                                        .contains(words))
                         .next()
                         .getFirst());
             }
-            TypedSteps.await(servers.members(), ann, status -> assertThat(status.findings()).isEmpty());
+            TypedSteps.await(
+                    servers.members(),
+                    ann,
+                    status -> assertThat(status.findings()).isEmpty());
 
             servers.sql("p1", "SELECT pg_create_physical_replication_slot('old', true)");
             for (int i = 0; i < 3; i++) {
@@ -155,7 +175,8 @@ class NextStepsTest {
 
     @Test
     void receiversOfWal_areNamedAsWhatTheyAre() throws Exception {
-        try (TypedSteps cluster = new TypedSteps(PostgresServers.start(2, "wal_level=logical", "archive_mode=on", "archive_command=false"));
+        try (TypedSteps cluster = new TypedSteps(
+                        PostgresServers.start(2, "wal_level=logical", "archive_mode=on", "archive_command=false"));
                 PostgresServers other = PostgresServers.start(1)) {
             PostgresServers servers = cluster.servers;
             servers.sql("p1", "CREATE TABLE t (id int PRIMARY KEY); CREATE PUBLICATION p FOR ALL TABLES");
@@ -172,19 +193,22 @@ class NextStepsTest {
             });
 
             Member primary = servers.member("p1");
-            String login = "host=127.0.0.1 port=%d user=muster dbname=muster".formatted(primary.client().getPort());
+            String login = "host=127.0.0.1 port=%d user=muster dbname=muster"
+                    .formatted(primary.client().getPort());
             other.sql("p1", "CREATE TABLE t (id int PRIMARY KEY)");
             other.sql("p1", "CREATE SUBSCRIPTION s CONNECTION '%s' PUBLICATION p".formatted(login));
             // It ends with its server.
-            cluster.type("cd %s; mkdir wal; pg_receivewal -n --synchronous -D wal -d '%s application_name=backup' >/dev/null 2>&1 &"
-                    .formatted(ShellCommand.quote(servers.data("").toString()), login));
+            cluster.type(
+                    "cd %s; mkdir wal; pg_receivewal -n --synchronous -D wal -d '%s application_name=backup' >/dev/null 2>&1 &"
+                            .formatted(ShellCommand.quote(servers.data("").toString()), login));
             cluster.set("p1", "synchronous_standby_names = 'backup'");
             Member subscriber = new Member("new", "new", other.member("p1").client());
             TypedSteps.await(List.of(primary, subscriber), PostgresAccess.lab(), status -> {
                 assertThat(status.findings()).extracting(PostgresFinding::kind).containsExactly(Kind.SUBSCRIBER);
                 assertThat(status.commits()).contains("wait for backup");
                 assertThat(status.servers().getLast().state()).isEqualTo("subscriber");
-                assertThat(status.tolerates()).contains("backup, which only stores WAL", "the logical subscriber s", "cannot be promoted");
+                assertThat(status.tolerates())
+                        .contains("backup, which only stores WAL", "the logical subscriber s", "cannot be promoted");
             });
         }
     }
@@ -195,7 +219,8 @@ class NextStepsTest {
             Member standby = cluster.servers.member("p2");
             PostgresAccess access = PostgresAccess.lab();
             try (Connection _ = connect(standby, "user=muster&ApplicationName=Patroni%20ctl")) {
-                assertThat(ServerManager.find(standby, access, new ServerManager.Processes("bash", List.of("patroni", "vim"))))
+                assertThat(ServerManager.find(
+                                standby, access, new ServerManager.Processes("bash", List.of("patroni", "vim"))))
                         .as("a client, and the Patroni of another server")
                         .isEmpty();
             }
@@ -207,7 +232,8 @@ class NextStepsTest {
                     .contains(ServerManager.Kind.PACEMAKER);
             try (Connection _ = connect(standby, "user=muster&ApplicationName=repmgr")) {
                 cluster.stop("p1");
-                assertThat(cluster.step(Kind.NO_PRIMARY, "promote none by hand")).isEqualTo("repmgr cluster show");
+                assertThat(cluster.step(Kind.NO_PRIMARY, "promote none by hand"))
+                        .isEqualTo("repmgr cluster show");
             }
         }
     }

@@ -42,7 +42,10 @@ class PatroniStepsTest {
     PatroniStepsTest() throws IOException {}
 
     private Member member(int number) {
-        return new Member("n" + number, "local", URI.create("postgresql://127.0.0.1:%d/postgres".formatted(ports.get(number - 1))));
+        return new Member(
+                "n" + number,
+                "local",
+                URI.create("postgresql://127.0.0.1:%d/postgres".formatted(ports.get(number - 1))));
     }
 
     /** Runs a command that answers every question of patronictl with its default, or with yes. */
@@ -83,10 +86,11 @@ class PatroniStepsTest {
     }
 
     private String step(Kind kind) {
-        return Objects.requireNonNull(await(status -> assertThat(status.findings().getFirst().kind()).isEqualTo(kind))
-                .findings()
-                .getFirst()
-                .next());
+        return Objects.requireNonNull(
+                await(status -> assertThat(status.findings().getFirst().kind()).isEqualTo(kind))
+                        .findings()
+                        .getFirst()
+                        .next());
     }
 
     private void awaitHealthy() {
@@ -105,9 +109,10 @@ class PatroniStepsTest {
     @Test
     void stepsUnderPatroni_areItsOwnAndWork() throws Exception {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-        type(("etcd --listen-client-urls %1$s --advertise-client-urls %1$s --listen-peer-urls %2$s --initial-advertise-peer-urls %2$s"
-                        + " --initial-cluster default=%2$s </dev/null >etcd.log 2>&1 & echo $! >etcd.pid")
-                .formatted("http://127.0.0.1:" + ports.get(4), "http://127.0.0.1:" + ports.get(5)));
+        type(
+                ("etcd --listen-client-urls %1$s --advertise-client-urls %1$s --listen-peer-urls %2$s --initial-advertise-peer-urls %2$s"
+                                + " --initial-cluster default=%2$s </dev/null >etcd.log 2>&1 & echo $! >etcd.pid")
+                        .formatted("http://127.0.0.1:" + ports.get(4), "http://127.0.0.1:" + ports.get(5)));
         configure(1);
         configure(2);
         type("start n1");
@@ -127,8 +132,8 @@ class PatroniStepsTest {
         type("patronictl pause --wait");
         promote(members.getLast());
         assertThat(step(Kind.SPLIT_BRAIN)).endsWith("patronictl reinit shop");
-        ServerManager manager =
-                ServerManager.find(members.getLast(), ACCESS, ServerManager.Processes.UNKNOWN).orElseThrow();
+        ServerManager manager = ServerManager.find(members.getLast(), ACCESS, ServerManager.Processes.UNKNOWN)
+                .orElseThrow();
         assertThat(manager.reinitialize()).hasToString("patronictl reinit shop n2");
         type(manager.overview() + " && echo y | " + manager.reinitialize());
         awaitHealthy();

@@ -1,11 +1,11 @@
 package muster.postgres.status;
 
-import muster.engine.history.Member;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
+import java.util.stream.Stream;
+import muster.engine.history.Member;
 import muster.postgres.wal.LastCheckpoint;
 import org.junit.jupiter.api.Test;
 
@@ -182,18 +182,23 @@ class PostgresDiagnosisTest {
 
     @Test
     void transactionIdAge_isANoteAndLaterAProblem() {
-        assertThat(diagnose(TestReply.primary(A).withTransactionAge(210_000_000).answer())).isEmpty();
-        assertThat(only(TestReply.primary(A).withTransactionAge(500_000_000).answer())).satisfies(finding -> {
-            assertThat(finding.kind()).isEqualTo(PostgresFinding.Kind.NEAR_LIMIT);
-            assertThat(finding.message()).contains("shop", "500000000", "2144000000");
-        });
-        assertThat(only(TestReply.primary(A).withTransactionAge(1_700_000_000).answer()).kind())
+        assertThat(diagnose(TestReply.primary(A).withTransactionAge(210_000_000).answer()))
+                .isEmpty();
+        assertThat(only(TestReply.primary(A).withTransactionAge(500_000_000).answer()))
+                .satisfies(finding -> {
+                    assertThat(finding.kind()).isEqualTo(PostgresFinding.Kind.NEAR_LIMIT);
+                    assertThat(finding.message()).contains("shop", "500000000", "2144000000");
+                });
+        assertThat(only(TestReply.primary(A).withTransactionAge(1_700_000_000).answer())
+                        .kind())
                 .isEqualTo(PostgresFinding.Kind.WRAPAROUND);
     }
 
     @Test
     void readOnlyPrimary_staysFencedWhileAnotherServerIsSilent() {
-        assertThat(diagnose(TestReply.primary(A).readOnly().answer(), TestReply.failed(B, Reachability.NO_ANSWER, "no answer")))
+        assertThat(diagnose(
+                        TestReply.primary(A).readOnly().answer(),
+                        TestReply.failed(B, Reachability.NO_ANSWER, "no answer")))
                 .first()
                 .extracting(PostgresFinding::kind, PostgresFinding::next)
                 .containsExactly(PostgresFinding.Kind.READ_ONLY, null);
@@ -204,7 +209,9 @@ class PostgresDiagnosisTest {
         Member server = TestReply.primary(A).answer().server();
 
         assertThat(Stream.of("/var/lib/postgresql/15/main", "/var/lib/pgsql/16/data", "/srv/my data"))
-                .map(folder -> OperatorCommands.hosts().restart(server, folder, "/opt/bin").text())
+                .map(folder -> OperatorCommands.hosts()
+                        .restart(server, folder, "/opt/bin")
+                        .text())
                 .satisfiesExactly(
                         step -> assertThat(step).isEqualTo("ssh 10.0.0.1 sudo pg_ctlcluster 15 main restart"),
                         step -> assertThat(step).isEqualTo("ssh 10.0.0.1 sudo systemctl restart postgresql-16"),

@@ -1,9 +1,9 @@
 package muster.postgres.status;
 
-import java.util.Map;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 import muster.postgres.wal.TimelineHistory;
@@ -23,7 +23,13 @@ final class TestReply {
     private ReplayState.@Nullable Stream stream;
     private ServerFacts.Commits commits = new ServerFacts.Commits(0, 0, "", "on");
     private List<ServerFacts.Standby> standbys = List.of();
-    private ServerLimits limits = new ServerLimits(new ServerLimits.Connections(0, 97, 100), new ServerLimits.TransactionAge("", 0, 200_000_000), new ServerLimits.Archive(0, 1L << 30, false), "", Map.of(), List.of());
+    private ServerLimits limits = new ServerLimits(
+            new ServerLimits.Connections(0, 97, 100),
+            new ServerLimits.TransactionAge("", 0, 200_000_000),
+            new ServerLimits.Archive(0, 1L << 30, false),
+            "",
+            Map.of(),
+            List.of());
     private List<ServerFacts.Slot> slots = List.of();
 
     private TestReply(String address) {
@@ -79,7 +85,8 @@ final class TestReply {
 
     TestReply streamingTo(String... addresses) {
         standbys = List.of(addresses).stream()
-                .map(each -> new ServerFacts.Standby(ServerFacts.Receiver.STANDBY, "walreceiver", each, "", "async", null, 0.1))
+                .map(each -> new ServerFacts.Standby(
+                        ServerFacts.Receiver.STANDBY, "walreceiver", each, "", "async", null, 0.1))
                 .toList();
         return this;
     }
@@ -91,7 +98,12 @@ final class TestReply {
 
     TestReply withTransactionAge(long age) {
         limits = new ServerLimits(
-                limits.connections(), new ServerLimits.TransactionAge("shop", age, 200_000_000), limits.archive(), "", Map.of(), List.of());
+                limits.connections(),
+                new ServerLimits.TransactionAge("shop", age, 200_000_000),
+                limits.archive(),
+                "",
+                Map.of(),
+                List.of());
         return this;
     }
 
@@ -110,7 +122,10 @@ final class TestReply {
                 0,
                 standbys,
                 slots,
-                new RewindCheck(true, false, true, oldest), limits, List.of(), null);
+                new RewindCheck(true, false, true, oldest),
+                limits,
+                List.of(),
+                null);
         return new ServerReply(member(address), facts, null, List.of(InetAddress.ofLiteral(address)), 1, 0L);
     }
 

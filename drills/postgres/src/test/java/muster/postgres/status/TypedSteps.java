@@ -41,7 +41,8 @@ final class TypedSteps implements AutoCloseable {
 
     private void program(String name, String text) throws IOException {
         Files.setPosixFilePermissions(
-                Files.writeString(programs.resolve(name), "#!/bin/sh\n" + text + "\n"), PosixFilePermissions.fromString("rwxr-xr-x"));
+                Files.writeString(programs.resolve(name), "#!/bin/sh\n" + text + "\n"),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** Waits until the status of some servers is as wanted, and returns it. */
@@ -64,7 +65,8 @@ final class TypedSteps implements AutoCloseable {
     /** Waits for a finding with these words, and returns its step. */
     String step(PostgresFinding.Kind kind, String words) {
         return await(status -> assertThat(status.findings())
-                        .anyMatch(finding -> finding.kind() == kind && finding.message().contains(words) && finding.next() != null))
+                        .anyMatch(finding ->
+                                finding.kind() == kind && finding.message().contains(words) && finding.next() != null))
                 .findings()
                 .stream()
                 .filter(finding -> finding.kind() == kind && finding.message().contains(words))
@@ -93,7 +95,8 @@ final class TypedSteps implements AutoCloseable {
     /** Changes a setting that needs a restart. */
     void restartWith(String server, String setting) throws Exception {
         servers.sql(server, "ALTER SYSTEM SET " + setting);
-        type("pg_ctl restart -D %1$s -l %1$s/log".formatted(ShellCommand.quote(servers.data(server).toString())));
+        type("pg_ctl restart -D %1$s -l %1$s/log"
+                .formatted(ShellCommand.quote(servers.data(server).toString())));
     }
 
     /** Changes a setting that needs a reload. */
@@ -111,7 +114,9 @@ final class TypedSteps implements AutoCloseable {
     public void close() throws IOException {
         try (servers) {
             for (Member member : servers.members()) {
-                type("pg_ctl stop -m immediate -D %s || :".formatted(ShellCommand.quote(servers.data(member.name()).toString())));
+                type("pg_ctl stop -m immediate -D %s || :"
+                        .formatted(
+                                ShellCommand.quote(servers.data(member.name()).toString())));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,14 +1,10 @@
 package muster.sites.doctor;
 
-import muster.sites.hosts.HostManagers;
-import muster.sites.HostEndpoints;
-import muster.postgres.connection.PostgresAccess;
-import muster.postgres.status.ServerManager;
-import java.util.Optional;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import muster.engine.cluster.Shell;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
@@ -20,8 +16,12 @@ import muster.kubernetes.doctor.NodeCheckup;
 import muster.kubernetes.doctor.SiteFinding;
 import muster.kubernetes.hosts.HostSurvey;
 import muster.kubernetes.status.SiteSnapshot;
+import muster.postgres.connection.PostgresAccess;
 import muster.postgres.status.PostgresStatus;
+import muster.postgres.status.ServerManager;
+import muster.sites.HostEndpoints;
 import muster.sites.SiteContext;
+import muster.sites.hosts.HostManagers;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -91,11 +91,17 @@ public final class HostDoctor {
 
     private SiteFinding faults(PlainHosts.Server server, NodeAccess access) throws InterruptedException {
         Shell shell = access.shell(server.node());
-        Member member = new HostEndpoints(access).members(List.of(server), _ -> true).getFirst();
+        Member member =
+                new HostEndpoints(access).members(List.of(server), _ -> true).getFirst();
         Optional<ServerManager> manager =
                 HostManagers.find(shell, member, server.port(), PostgresAccess.ofEnvironment(context.environment()));
         if (manager.isPresent()) {
-            return new SiteFinding(server.node(), "faults", true, "none in PostgreSQL: " + HostManagers.describe(member, manager.get()), "");
+            return new SiteFinding(
+                    server.node(),
+                    "faults",
+                    true,
+                    "none in PostgreSQL: " + HostManagers.describe(member, manager.get()),
+                    "");
         }
         Shell.Result result =
                 shell.run(HostServerScript.command("supports-faults", member, String.valueOf(server.port())), DEADLINE);

@@ -69,7 +69,8 @@ public enum SiteError implements ErrorTemplate {
     ROOT_NEEDED("the login on {node} has user ID {user}; drills need root"),
     SAME_SERVER_TWICE("--servers names {server} twice"),
     RECONCILED_SERVER_MANAGED(
- "managed-by-operator", "{server} is managed by {operator} ({evidence}), which would work against a reconciliation. Nothing was changed"),
+            "managed-by-operator",
+            "{server} is managed by {operator} ({evidence}), which would work against a reconciliation. Nothing was changed"),
     SAME_MEMBER_TWICE(
             "same-server-twice", "cannot add {site}: {first} and {second} are the same member; list each member once"),
     SCRIPT_FAILED("{reason}"),

@@ -1,6 +1,5 @@
 package muster.sites.hosts;
 
-import muster.postgres.status.ServerManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.site.HostPreparation;
 import muster.postgres.connection.PostgresAccess;
+import muster.postgres.status.ServerManager;
 import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 
@@ -80,7 +80,8 @@ public final class PostgresFaultHosts implements HostPreparation {
         long most = 0;
         for (Map.Entry<Member, PlainHosts.Server> each : places.entrySet()) {
             Member server = each.getKey();
-            Optional<ServerManager> manager = HostManagers.find(hosts.shell(server.node()), server, each.getValue().port(), access);
+            Optional<ServerManager> manager = HostManagers.find(
+                    hosts.shell(server.node()), server, each.getValue().port(), access);
             if (manager.isPresent()) {
                 throw refusal(HostManagers.describe(server, manager.get()));
             }

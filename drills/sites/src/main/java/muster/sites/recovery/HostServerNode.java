@@ -101,7 +101,9 @@ final class HostServerNode implements LosingNode {
             throw new UserException(
                     SiteError.SSH_REACHES_ANOTHER_SERVER.with(
                             server.node(), place(server).url()),
-                    Suggestion.of("correct the entry Host %s in the ssh configuration", SharedHostAccess.host(server.node())));
+                    Suggestion.of(
+                            "correct the entry Host %s in the ssh configuration",
+                            SharedHostAccess.host(server.node())));
         }
     }
 

@@ -86,8 +86,8 @@ final class ReconciledHosts {
                                 ""),
                         null));
             }
-            HostPostgresSite site =
-                    new HostPostgresSite(identity, servers, new SharedHostAccess(access), HostPostgresSite.DrillSettings.NONE);
+            HostPostgresSite site = new HostPostgresSite(
+                    identity, servers, new SharedHostAccess(access), HostPostgresSite.DrillSettings.NONE);
             opened = true;
             PostgresAccess login = PostgresAccess.ofEnvironment(context.environment());
             return new ReconciledServers(
@@ -95,7 +95,7 @@ final class ReconciledHosts {
                     login,
                     HostServerScript::command,
                     (member, terminal, verb, arguments) -> access.enter(
-SharedHostAccess.host(member.node()),
+                            SharedHostAccess.host(member.node()),
                             terminal,
                             HostServerScript.command(verb, member, login.user()).with(arguments)),
                     command,

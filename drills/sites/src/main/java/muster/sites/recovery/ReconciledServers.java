@@ -1,16 +1,13 @@
 package muster.sites.recovery;
 
-import muster.engine.command.Suggestion;
-import muster.sites.hosts.HostManagers;
-import muster.postgres.reconcile.SplitBrainReport;
-import muster.postgres.status.ServerManager;
-import java.util.Optional;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
+import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.pods.PodSet;
@@ -19,11 +16,14 @@ import muster.lab.Lab;
 import muster.lab.LabSite;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.reconcile.LosingNode;
+import muster.postgres.reconcile.SplitBrainReport;
+import muster.postgres.status.ServerManager;
 import muster.sites.K3sCluster;
 import muster.sites.PodCluster;
 import muster.sites.SiteCluster;
 import muster.sites.SiteContext;
 import muster.sites.error.SiteError;
+import muster.sites.hosts.HostManagers;
 import muster.sites.hosts.HostServerScript;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -118,7 +118,9 @@ public record ReconciledServers(
     public String serverName(String typed) {
         return hosts.entrySet().stream()
                 .filter(each -> typed.equals("%s:%d"
-                        .formatted(SharedHostAccess.host(each.getKey().name()), each.getValue().port())))
+                        .formatted(
+                                SharedHostAccess.host(each.getKey().name()),
+                                each.getValue().port())))
                 .map(each -> each.getKey().name())
                 .findFirst()
                 .orElse(typed);
@@ -135,17 +137,25 @@ public record ReconciledServers(
             for (Map.Entry<Member, PlainHosts.Server> each : hosts.entrySet()) {
                 Member server = each.getKey();
                 Optional<ServerManager> found = server.name().equals(side.server())
-                        ? HostManagers.find(site.shell(server.node()), server, each.getValue().port(), access)
+                        ? HostManagers.find(
+                                site.shell(server.node()),
+                                server,
+                                each.getValue().port(),
+                                access)
                         : Optional.empty();
                 if (found.isPresent()) {
                     ServerManager manager = found.get();
                     boolean loses = decided && side.equals(findings.sides().getFirst());
                     throw new UserException(
-                            SiteError.RECONCILED_SERVER_MANAGED.with(server.name(), manager.title(), manager.evidence()),
+                            SiteError.RECONCILED_SERVER_MANAGED.with(
+                                    server.name(), manager.title(), manager.evidence()),
                             loses
                                     ? Suggestion.of(
                                             "save the rows that only %s has (pg_dump); see that %s is the leader (%s); then: %s",
-                                            server.name(), findings.sides().getLast().server(), manager.overview(), manager.reinitialize())
+                                            server.name(),
+                                            findings.sides().getLast().server(),
+                                            manager.overview(),
+                                            manager.reinitialize())
                                     : manager.anyMember().endSplitBrain());
                 }
             }

@@ -1,15 +1,15 @@
 package muster.sites.recovery;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
@@ -46,7 +46,8 @@ public record SshServers(List<URI> urls, Path configuration) {
         for (URI url : urls) {
             if (!seen.add(address(url))) {
                 throw UserException.usage(
-                        SiteError.SAME_SERVER_TWICE.with(address(url)), "name each server once: --servers 10.0.0.1,10.0.0.2");
+                        SiteError.SAME_SERVER_TWICE.with(address(url)),
+                        "name each server once: --servers 10.0.0.1,10.0.0.2");
             }
         }
     }
@@ -57,7 +58,12 @@ public record SshServers(List<URI> urls, Path configuration) {
 
     /** Returns a server's name: that of its host, with its port if the host has several. */
     String name(URI url) {
-        return urls.stream().filter(each -> each.getHost().equals(url.getHost())).count() == 1 ? url.getHost() : address(url);
+        return urls.stream()
+                                .filter(each -> each.getHost().equals(url.getHost()))
+                                .count()
+                        == 1
+                ? url.getHost()
+                : address(url);
     }
 
     /** Returns an id from which {@link #parse} creates the same object. */

@@ -62,7 +62,9 @@ final class OneHostReconciliationTest {
 
     private void add(String name, int port) {
         URI address = URI.create("postgresql://127.0.3.1:%d/postgres".formatted(port));
-        places.put(new Member(name, name, address), new PlainHosts.Server(name, address.toString(), "127.0.3.1", null, null));
+        places.put(
+                new Member(name, name, address),
+                new PlainHosts.Server(name, address.toString(), "127.0.3.1", null, null));
     }
 
     /** Starts a standby of db1, and returns the command that runs SQL on it. */
@@ -84,14 +86,23 @@ final class OneHostReconciliationTest {
 
     private ReconciledServers servers() {
         HostPostgresSite site = new HostPostgresSite(
-                new ServerSite.Identity("prod", "cluster", places.keySet().stream().map(Member::name).toList()),
+                new ServerSite.Identity(
+                        "prod",
+                        "cluster",
+                        places.keySet().stream().map(Member::name).toList()),
                 places.keySet().stream()
-                        .map(server -> new PostgresHost(new SiteServer(server.name(), "127.0.3.1", server.client(), ""), null))
+                        .map(server ->
+                                new PostgresHost(new SiteServer(server.name(), "127.0.3.1", server.client(), ""), null))
                         .toList(),
                 (ShellOnlyAccess) _ -> hosts.getFirst()::run,
                 HostPostgresSite.DrillSettings.NONE);
         return new ReconciledServers(
-                site, ACCESS, HostServerScript::command, (_, _, _, _) -> List.of(), ReconciledServers.command("prod"), places);
+                site,
+                ACCESS,
+                HostServerScript::command,
+                (_, _, _, _) -> List.of(),
+                ReconciledServers.command("prod"),
+                places);
     }
 
     @Test
@@ -123,7 +134,11 @@ final class OneHostReconciliationTest {
             try (RecoveryLock _ = new RecoveryLock(servers.site(), new StateFolder(state), "muster reconcile");
                     StepJournal journal = Reconciliation.begin(splitBrain, state, "cluster", findings)) {
                 Reconciliation reconciliation = new Reconciliation(
-                        splitBrain, servers::node, AcknowledgementLookup.NOBODY, lost -> assertThat(lost).isEmpty(), SILENT);
+                        splitBrain,
+                        servers::node,
+                        AcknowledgementLookup.NOBODY,
+                        lost -> assertThat(lost).isEmpty(),
+                        SILENT);
                 assertThat(reconciliation.run(journal).holds()).isTrue();
             }
             assertThat(servers.serverName("db1:" + host.client().getPort())).isEqualTo("db1");
