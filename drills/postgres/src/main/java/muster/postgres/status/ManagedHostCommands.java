@@ -38,7 +38,7 @@ record ManagedHostCommands(HostCommands hosts, ClusterView cluster, ServerManage
 
     @Override
     public Suggestion restart(Member server, String folder, String programs) {
-        return of(server).restart();
+        return manager.overview();
     }
 
     @Override

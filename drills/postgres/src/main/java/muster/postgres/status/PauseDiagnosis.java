@@ -58,7 +58,8 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                 facts.limits().fixed().stream().filter(tooLow::containsKey).findFirst();
         Suggestion step;
         if (commands.managerOverview().isPresent()) {
-            step = restart(standby);
+            // Patroni restarts such a standby by itself, with the values that it needs.
+            step = commands.managerOverview().get();
         } else if (argument.isPresent()) {
             step = Suggestion.of(
                     "raise %s among the arguments that start %s, and restart it", argument.get(), standby.name());

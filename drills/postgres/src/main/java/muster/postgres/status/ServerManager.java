@@ -201,13 +201,6 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
                 overview(), reinitialize());
     }
 
-    /** Returns the step that restarts the server. */
-    Suggestion restart() {
-        return kind == Kind.PATRONI && !member.isEmpty()
-                ? forMember("restart")
-                : Suggestion.of("let %s restart it (%s)", title, overview());
-    }
-
     /** Returns the systemd unit that starts the manager, and with it the server; empty if there is no usual one. */
     Optional<String> unit() {
         return switch (kind) {

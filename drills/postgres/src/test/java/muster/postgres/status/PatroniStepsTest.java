@@ -11,7 +11,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.command.ShellCommand;
@@ -21,7 +20,6 @@ import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.status.PostgresFinding.Kind;
 import org.assertj.core.api.ThrowingConsumer;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +46,6 @@ class PatroniStepsTest {
                 URI.create("postgresql://127.0.0.1:%d/postgres".formatted(ports.get(number - 1))));
     }
 
-    /** Runs a command that answers every question of patronictl with its default, or with yes. */
     private void type(String command) throws IOException, InterruptedException {
         PostgresServers.shell("""
                 cd %s
@@ -119,14 +116,6 @@ class PatroniStepsTest {
         await(status -> assertThat(status.primary()).isEqualTo("n1"));
 
         type(step(Kind.SERVER_DOWN));
-        awaitHealthy();
-
-        type("patronictl edit-config --force -p max_connections=150");
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .ignoreException(IllegalStateException.class)
-                .untilAsserted(() -> type("patronictl restart --pending --force shop n1 | grep Success"));
-        type("printf '\\ny\\n\\n' | " + step(Kind.REPLAY_PAUSED));
         awaitHealthy();
 
         type("patronictl pause --wait");
