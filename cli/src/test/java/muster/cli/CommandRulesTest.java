@@ -48,7 +48,13 @@ class CommandRulesTest {
     @Test
     void processes_areStartedOnlyByListedClasses() {
         assertThat(callers(ProcessBuilder.class, "<init>"))
-                .containsExactly("AlertReplay", "InteractiveProgram", "LabProcess", "PublishedPort", "SshProgram");
+                .containsExactly(
+                        "AlertReplay",
+                        "InteractiveProgram",
+                        "LabProcess",
+                        "PublishedPort",
+                        "RunPrometheus",
+                        "SshProgram");
         assertThat(callers(Runtime.class, "exec")).isEmpty();
     }
 }
