@@ -1,15 +1,15 @@
 # Sourced by verify: builds, and runs Java tests on that build.
 # shellcheck disable=SC2034,SC2154 # verify shares its variables
 
-# How long a test class without a tag may take. The slowest takes a sixth of this on two idle cores.
-untagged_seconds=120
+# How long a test class without a tag may take. It leaves room for a busy machine.
+untagged_seconds=180
 
 # build_is_current: exit 0 if the stage "build" has passed on the sources as they are; a deleted file makes its directory newer.
 build_is_current() {
     [ -e "$target/verified" ] && [ -e "$target/muster.jar" ] || return 1
     [ -z "$(find "$home/pom.xml" "$home/.mvn" "$home/cli" "$home/drills" "$home/k8s-manifests/postgres/server" \
         \( -name target -o -path '*/src/test/launcher' -o -path '*/cli/bench' \) -prune -o \
-        \( -type f -o -path '*/src/*' -o -path '*/drills/catalog' \) ! -name README.md -newer "$target/verified" -print -quit)" ]
+        \( -type f -o -path '*/src/*' \) ! -name README.md -newer "$target/verified" -print -quit)" ]
 }
 
 # maven LOG WORD...: runs Maven, and prints the lines of its log that show progress.

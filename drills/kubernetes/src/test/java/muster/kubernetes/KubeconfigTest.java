@@ -9,7 +9,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
@@ -36,6 +38,9 @@ final class KubeconfigTest {
               - {name: staging, context: {cluster: two, user: u}}
             current-context: prod
             """;
+
+    /** Each new certificate starts two JVMs. */
+    private static final Map<String, String> CERTIFICATES = new HashMap<>();
 
     @TempDir
     Path folder;
@@ -123,7 +128,7 @@ final class KubeconfigTest {
                 current-context: prod
                 users:
                   - name: u
-                    user:""" + " " + user.replace("%s", base64(certificate("-1d"))) + "\n");
+                    user:""" + " " + user.replace("%s", certificateData("-1d")) + "\n");
 
         assertThatThrownBy(() -> Kubeconfig.read(file, null))
                 .as(how)
@@ -151,7 +156,7 @@ final class KubeconfigTest {
 
     @Test
     void expiredClientCertificate_isRefusedBeforeConnecting() throws Exception {
-        String data = base64(certificate("-3d"));
+        String data = certificateData("-3d");
         Path file = write(TWO.formatted(", client-certificate-data: " + data));
         refused(
                 file,
@@ -160,8 +165,13 @@ final class KubeconfigTest {
                 "new kubeconfig");
     }
 
-    private static String base64(Path file) throws IOException {
-        return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
+    private String certificateData(String since) throws Exception {
+        String data = CERTIFICATES.get(since);
+        if (data == null) {
+            data = Base64.getEncoder().encodeToString(Files.readAllBytes(certificate(since)));
+            CERTIFICATES.put(since, data);
+        }
+        return data;
     }
 
     /** Creates a certificate that is valid for two days. */

@@ -27,7 +27,7 @@ public record EssayFile(Path path) {
 
     private static final Template TEMPLATE = Template.markdown("/muster/study/essay.md.mustache");
     private static final Pattern ANSWER = Pattern.compile("(?im)^#+ *answer[ \t#:]*$");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.,'’/_-]*");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.,'\\x{2019}/_-]*");
 
     private static final int MOST_RUNS = 5;
 
