@@ -6,7 +6,7 @@
 
   <groupId>muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Muster</name>
 
@@ -56,6 +56,8 @@
     <!-- The tags of tests that need something from the environment; the profiles below clear them. -->
     <muster.without.cluster>cluster</muster.without.cluster>
     <muster.without.drills>drills</muster.without.drills>
+    <!-- The launcher adds the commit to the version: +1a2b3c4d. -->
+    <muster.commit></muster.commit>
     <!-- For a quick compile: -Dmuster.errorprone=-g -->
     <muster.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=muster</muster.errorprone>
   </properties>
@@ -491,6 +493,50 @@
             <configuration>
               <reportsDirectory>${project.build.directory}/surefire-reports/${muster.reports}</reportsDirectory>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The manual pages of a package: picocli writes AsciiDoc, and Asciidoctor turns that into roff. See cli/launcher/dist.sh. -->
+    <profile>
+      <id>manual</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>manual</id>
+                <configuration>
+                  <outputDirectory>${project.basedir}/cli/target/dist/tools</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>info.picocli</groupId>
+                      <artifactId>picocli-codegen</artifactId>
+                      <version>${picocli.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.asciidoctor</groupId>
+            <artifactId>asciidoctor-maven-plugin</artifactId>
+            <!-- Later versions need a newer Maven than Debian 12 has. -->
+            <version>3.0.0</version>
+            <executions>
+              <execution>
+                <id>manual</id>
+                <configuration>
+                  <backend>manpage</backend>
+                  <doctype>manpage</doctype>
+                  <sourceDirectory>${project.basedir}/cli/target/dist/asciidoc</sourceDirectory>
+                  <outputDirectory>${project.basedir}/cli/target/dist/manual</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

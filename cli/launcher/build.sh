@@ -22,33 +22,38 @@ build() {
     # Another launch may have finished the build while this one waited.
     stale || return 0
     echo "muster: building, about a minute (log: $log)" >&2
-    # The stamp has the time at which the build started, so that files saved during the build count as newer. Creates the module's target directory
-    # first, because creating it later would change its parent directory's time.
-    mkdir -p "$home/drills/catalog/target"
+    # The stamp has the time at which the build started, so that files saved during the build count as newer.
     : >"$target/stamp.new"
-    if ! JAVA_HOME="$java_home" mvn -B -ntp -Dstyle.color=never -f "$home/pom.xml" -P command package >"$log" 2>&1 </dev/null 8>&-; then
+    if ! JAVA_HOME="$java_home" mvn -B -ntp -Dstyle.color=never -f "$home/pom.xml" -P command -Dmuster.commit="$(commit_suffix)" package >"$log" 2>&1 </dev/null 8>&-; then
         grep -m 3 '^\[ERROR\] .' "$log" >&2 || tail -n 5 "$log" >&2
         echo "muster: the build failed, the whole log is in $log" >&2
         exit 3
     fi
-    train
+    train "$java_home"
     mv -f "$target/stamp.new" "$target/stamp"
     exec 8>&-
 }
 
-# train: creates an ahead-of-time cache of loaded and linked classes, which makes every later start faster. Muster works without it, only slower; the
+# commit_suffix: prints what the version says about the sources: +COMMIT, or +COMMIT.dirty; nothing without git.
+commit_suffix() {
+    [ -e "$home/.git" ] && commit=$(git -C "$home" describe --always --abbrev=8 --exclude='*' --dirty=.dirty 2>/dev/null) && echo "+$commit"
+}
+
+# train RUNTIME [OPTION...]: creates, for that Java runtime, an ahead-of-time cache of loaded and linked classes, which makes every later start faster. Muster works without it, only slower; the
 # build's log says why it is missing. Uses two steps, because the JDK's single-step mode does not support a path with a space.
 train() {
     rm -f "$target/muster.aot" "$target/muster.aot.jdk"
-    set -- -XX:AOTConfiguration="$target/muster.aot.config" @"$home/cli/launcher/jvm.options" -Dmuster.home="$home" -cp "$target/muster.jar"
+    runtime=$1
+    shift
+    set -- "$@" -XX:AOTConfiguration="$target/muster.aot.config" @"$home/cli/launcher/jvm.options" -Dmuster.home="$home" -cp "$target/muster.jar"
     {
         "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$home/cli/launcher/UpdateClasses.java" "$target/muster.jar" picocli &&
             PGSSLMODE=disable "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$target/muster.jar" "$home/cli/launcher/TrainingServers.java" \
-                "$java_home/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining \
+                "$runtime/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining \
                 'status --endpoints @etcd@' 'status --servers @postgres@ -o json' drills 'runbook etcd-leader-kill' --help &&
-            "$java_home/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@"
+            "$runtime/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@"
     } >>"$log" 2>&1 </dev/null 8>&-
     rm -f "$target/muster.aot.config"
     [ -s "$target/muster.aot" ] || return 0
-    jdk_version "$java_home" && echo "$java_home$jdk_build" >"$target/muster.aot.jdk"
+    jdk_version "$runtime" && echo "$runtime$jdk_build" >"$target/muster.aot.jdk"
 }

@@ -4,7 +4,7 @@
 _muster_names() {
   local state="${MUSTER_STATE_HOME:-${XDG_STATE_HOME:-$HOME/.local/state}/muster}"
   case "$1" in
-    drills) ls "$muster_home/drills/catalog" | sed -n 's/\.yaml$//p' ;;
+    drills) ls "$muster_home/drills/catalog" "${XDG_CONFIG_HOME:-$HOME/.config}/muster/drills" | sed -n 's/\.yaml$//p' ;;
     runs) echo latest && find "$state/runs" -mindepth 1 -maxdepth 2 -type d -printf '%P\n' | sort ;;
     sites) ls "$state/sites" | sed -n -e '/\.nodes\.json$/d' -e 's/\.json$//p' ;;
     members) find "$state/lab" "$state/lab-k3s" -maxdepth 1 -type d -name '[mnp][0-9]*' -printf '%f\n' | sort ;;
@@ -16,6 +16,7 @@ _muster() {
   [ "${#COMPREPLY[@]}" = 0 ] || return 0
   local word="${COMP_WORDS[COMP_CWORD]}" names=''
   case "${COMP_WORDS[COMP_CWORD-1]}" in
+    --from) names=$(_muster_names drills) ;;
     --site | --confirm) names="lab $(_muster_names sites)" ;;
     -*) return 0 ;;
     *)

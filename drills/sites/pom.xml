@@ -7,7 +7,7 @@
   <parent>
     <groupId>muster</groupId>
     <artifactId>muster-drills</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>muster-sites</artifactId>

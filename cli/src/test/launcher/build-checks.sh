@@ -18,9 +18,11 @@ stale_run() {
 : >"$MAVEN_SEEN"
 stale_run
 check "what is current is not built" all 'ended 0' silent 'builds 0'
-script=$(find "$tree/drills/catalog" -maxdepth 1 -name '*.yaml' -print -quit)
+cp "$tree/drills/catalog/etcd-leader-kill.yaml" "$tree/drills/catalog/own.yaml"
+stale_run
+check "a new drill needs no build" all 'ended 0' silent 'builds 0'
 for source in "$tree/pom.xml" "$tree/drills/lab/pom.xml" "$tree/.mvn/jvm.config" \
-    "$tree/cli/src/main/java/muster/cli/package-info.java" ${script:+"$script"}; do
+    "$tree/cli/src/main/java/muster/cli/package-info.java" "$tree/drills/catalog/pom.xml"; do
     touch "$source"
     stale_run
     check "a newer ${source#"$tree"/} is built, once, with one quiet line" all 'ended 0' one_line 'on_stderr building' 'builds 1'

@@ -38,15 +38,13 @@ discard_unchecked_classes() {
 stage_build() {
     rm -f "$target/verified"
     discard_unchecked_classes
-    # Creating this folder later would change the time of its parent, which counts as a source.
-    mkdir -p "$home/drills/catalog/target"
     : >"$target/verified.new"
-    maven "$target/verify.log" -T 2 -DskipTests verify || build_broken=yes
+    maven "$target/verify.log" -T 2 -DskipTests -Dmuster.commit="$(commit_suffix)" verify || build_broken=yes
     count "the build and its static checks" test -z "$build_broken"
     [ -z "$build_broken" ] || return 0
     # Completes the build as the launcher does, so that it does not build again, and starts faster.
     log="$target/verify-startup.log"
-    train
+    train "$java_home"
     touch -r "$target/verified.new" "$target/stamp"
     mv "$target/verified.new" "$target/verified"
 }

@@ -10,6 +10,7 @@ smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
 servers|full|12|servers|Java tests on real servers
 install|full|3||first start of a clean copy; installing packages
+package|full|10||archive, .deb and clone on a Debian without Java
 users|full|2||secrets; what other users can reach of a lab
 drills|full|11||sample drills at full length, tour, exam, practice
 dashboards|full|1|drills|every panel on the metrics of the sample drills

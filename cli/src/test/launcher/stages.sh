@@ -103,6 +103,16 @@ stage_install() {
     fi
 }
 
+stage_package() {
+    if ! is_root; then
+        echo "installing Muster on a clean Debian: only root can make one" >>"$untested"
+    elif require verify "$installing" debootstrap git; then
+        add_up sh "$scripts/installed.sh" "$home"
+    else
+        fail 1 "the stage package lacks debootstrap or git"
+    fi
+}
+
 stage_users() {
     as_user secrets.sh
     if is_root; then

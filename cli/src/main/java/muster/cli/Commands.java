@@ -9,14 +9,17 @@ import muster.cli.command.CompletionCommand;
 import muster.cli.command.DoctorCommand;
 import muster.cli.command.DrillsCommand;
 import muster.cli.command.ExamCommand;
+import muster.cli.command.ExportCommand;
 import muster.cli.command.HaltCommand;
 import muster.cli.command.HealCommand;
 import muster.cli.command.HistoryCommand;
+import muster.cli.command.InstallCommand;
 import muster.cli.command.LabCommand;
 import muster.cli.command.LogCommand;
 import muster.cli.command.MetricsCommand;
 import muster.cli.command.MusterCommand;
 import muster.cli.command.ObserveCommand;
+import muster.cli.command.PackageCommand;
 import muster.cli.command.PlanCommand;
 import muster.cli.command.PracticeCommand;
 import muster.cli.command.ProgressCommand;
@@ -44,7 +47,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
 /** Creates all commands. */
-final class Commands {
+public final class Commands {
 
     private static final int NAME_COLUMN = 12;
 
@@ -64,6 +67,11 @@ final class Commands {
     }
 
     private Commands() {}
+
+    /** Creates every command with its options, to describe them. */
+    public static CommandLine all() {
+        return of(CliContext.ofProcess(List.of("completion")));
+    }
 
     /** Creates the subcommand that these arguments name, or else a list of all. */
     static CommandLine of(CliContext context) {
@@ -182,6 +190,9 @@ final class Commands {
                 new Subcommand(Group.SETUP, "lab", LabCommand.class),
                 new Subcommand(Group.SETUP, "site", SiteCommand.class),
                 new Subcommand(Group.SETUP, "doctor", DoctorCommand.class),
+                new Subcommand(Group.SETUP, "export", ExportCommand.class),
+                new Subcommand(Group.SETUP, "install", InstallCommand.class),
+                new Subcommand(Group.SETUP, "package", PackageCommand.class),
                 new Subcommand(Group.SETUP, "completion", CompletionCommand.class));
     }
 

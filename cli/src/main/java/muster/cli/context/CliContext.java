@@ -1,8 +1,10 @@
 package muster.cli.context;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import muster.catalog.DrillFolder;
 import muster.cli.screen.LiveLine;
@@ -50,9 +52,29 @@ public record CliContext(
         return context;
     }
 
-    /** Returns the drills that are installed with Muster. */
+    /** Returns the drills that come with Muster, and the user's own. Earlier releases had those in {@code drills/scripts}. */
     public DrillFolder drills() {
-        return new DrillFolder(home.resolve("drills").resolve("catalog"));
+        return new DrillFolder(
+                home.resolve("drills/catalog"),
+                Stream.concat(ownDrills().stream(), Stream.of(home.resolve("drills/scripts")))
+                        .toList());
+    }
+
+    /** Returns the folder for the user's own drills, which need not exist; empty if the environment names no home. */
+    public Optional<Path> ownDrills() {
+        return folder("XDG_CONFIG_HOME")
+                .or(() -> folder("HOME").map(own -> own.resolve(".config")))
+                .map(config -> config.resolve("muster/drills"));
+    }
+
+    private Optional<Path> folder(String variable) {
+        String value = environment.getOrDefault(variable, "");
+        return value.isEmpty() ? Optional.empty() : Optional.of(Path.of(value).toAbsolutePath());
+    }
+
+    /** True if this is an installation with its own runtime, and not a clone. */
+    public boolean installed() {
+        return Files.isDirectory(home.resolve("runtime"));
     }
 
     /** Opens the lab and the other sites. */

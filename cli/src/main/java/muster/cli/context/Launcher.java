@@ -1,12 +1,15 @@
 package muster.cli.context;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.lab.CurrentProcess;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +83,44 @@ public final class Launcher {
         if (INSTALL != null && InteractiveProgram.run(script("install", INSTALL, String.join(" ", servers))) != 0) {
             throw new UserException(CliError.PACKAGES_MISSING.with(), "muster doctor");
         }
+    }
+
+    /**
+     * Builds the archive and the Debian package, and returns the paths of these files and their checksums.
+     *
+     * @throws UserException if a step fails; the script has printed why
+     */
+    public List<String> buildPackages() throws InterruptedException {
+        return distribute("package", List.of()).lines().toList();
+    }
+
+    /**
+     * Installs Muster with its own runtime below this folder, in place of an earlier installation.
+     *
+     * @throws UserException if a step fails; the script has printed why
+     */
+    public void installInto(Path prefix) throws InterruptedException {
+        var _ = distribute("install", List.of(prefix.toString()));
+    }
+
+    private String distribute(String verb, List<String> words) throws InterruptedException {
+        if (INSTALL == null) {
+            throw new UserException(CliError.NOT_LAUNCHED.with(), Suggestion.of("./muster %s", verb));
+        }
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "/bin/sh",
+                context.home().resolve("cli/launcher/dist.sh").toString(),
+                verb,
+                INSTALL,
+                context.version()));
+        command.addAll(words);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        if (InteractiveProgram.run(command, output) != 0) {
+            throw new UserException(CliError.PACKAGING_FAILED.with(verb), "correct that, and try again");
+        }
+        return output.toString(Charset.defaultCharset());
     }
 
     /** Restores the user's umask. The launcher sets one with which only the owner can read new files. */

@@ -4,6 +4,7 @@ import muster.engine.error.ErrorTemplate;
 
 /** The errors of loading drills. Where no code is given, it follows from the name. */
 public enum CatalogError implements ErrorTemplate {
+    DRILL_EXISTS("a drill is called {name} already: {file}"),
     DRILLS_UNREADABLE("{path}: the folder of drills cannot be read"),
     FILE_TOO_LARGE("{file}: the file is larger than the {limit} bytes that a drill may have"),
     FILE_UNREADABLE("{file}: the file cannot be read: {reason}"),
@@ -11,6 +12,7 @@ public enum CatalogError implements ErrorTemplate {
     INVALID_DRILL_FILE_NAME(
             "invalid-file-name",
             "{file}: invalid file name; use lowercase letters, digits and hyphens, and end it with {ending}"),
+    INVALID_DRILL_NAME("\"{name}\" is no name for a drill; use lowercase letters, digits and hyphens"),
     INVALID_PATH("invalid-file-name", "invalid file name: {reason}"),
     NO_SUCH_FILE("{file}: there is no such file"),
     NO_FILE_IN_FOLDER("no-such-file", "{file}: there is no such file{suggestion}"),

@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.catalog.shape.SpellingSuggestion;
+import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 
@@ -17,10 +19,22 @@ import muster.engine.error.UserException;
  * A folder with drills. Each file {@code *.yaml} in it is a drill with the name of the file.
  *
  * @param path the path of the folder
+ * @param own the folders with the user's own drills, which need not exist. Of two drills with one name, that in the first of them counts, so
+ *     that a new shipped drill never replaces one of the user's
  */
-public record DrillFolder(Path path) {
+public record DrillFolder(Path path, List<Path> own) {
 
     private static final String SEE = "muster drills";
+    private static final String SCHEMA = "drill.schema.json";
+
+    public DrillFolder {
+        own = List.copyOf(own);
+    }
+
+    /** The drills of one folder alone. */
+    public DrillFolder(Path path) {
+        this(path, List.of());
+    }
 
     /**
      * The drills in a folder.
@@ -41,15 +55,22 @@ public record DrillFolder(Path path) {
      * @throws UserException if the folder cannot be read
      */
     public List<String> names() {
-        try (Stream<Path> files = Files.list(path)) {
+        return Stream.concat(own.stream().filter(Files::isDirectory), Stream.of(path))
+                .flatMap(folder -> namesIn(folder).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> namesIn(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> String.valueOf(file.getFileName()))
                     .filter(file -> file.endsWith(DrillReader.ENDING))
                     .map(DrillFolder::withoutEnding)
-                    .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UserException(CatalogError.DRILLS_UNREADABLE.with(path), "name another one, or a file", e);
+            throw new UserException(CatalogError.DRILLS_UNREADABLE.with(folder), "name another one, or a file", e);
         }
     }
 
@@ -93,9 +114,36 @@ public record DrillFolder(Path path) {
                 near.map(name -> Suggestion.of("muster drills show %s", name)).orElse(Suggestion.of(SEE)));
     }
 
-    /** Returns whether the folder contains a drill with this name and exactly this text. */
+    /**
+     * Begins a drill as a copy of another one, and returns its file.
+     *
+     * @param folder where to write it; created if necessary
+     * @throws UserException if the name is invalid or taken
+     */
+    public Path copy(SourcedDrill from, String name, Path folder) throws IOException {
+        if (!DrillReader.NAME.matcher(name).matches()) {
+            throw UserException.usage(
+                    CatalogError.INVALID_DRILL_NAME.with(ForeignText.line(name)),
+                    Suggestion.of(
+                            "muster drills new my-drill --from %s", from.drill().name()));
+        }
+        if (names().contains(name)) {
+            throw UserException.usage(
+                    CatalogError.DRILL_EXISTS.with(name, file(name)), Suggestion.of("muster drills show %s", name));
+        }
+        // Editors find the schema by this comment, which is relative in a shipped drill.
+        String text = from.text()
+                .replace("$schema=" + SCHEMA, "$schema=" + path.resolve(SCHEMA).toUri());
+        return Files.writeString(
+                Files.createDirectories(folder).resolve(name + DrillReader.ENDING),
+                text,
+                StandardOpenOption.CREATE_NEW);
+    }
+
+    /** Returns whether the folder contains a drill with this name and exactly this text. The user's own drills do not count. */
     public boolean holds(String name, String text) throws IOException {
-        return names().contains(name) && Files.readString(file(name)).equals(text);
+        return namesIn(path).contains(name)
+                && Files.readString(path.resolve(name + DrillReader.ENDING)).equals(text);
     }
 
     private Path asFile(String file) {
@@ -121,7 +169,12 @@ public record DrillFolder(Path path) {
     }
 
     private Path file(String name) {
-        return path.resolve(name + DrillReader.ENDING);
+        String file = name + DrillReader.ENDING;
+        return own.stream()
+                .map(folder -> folder.resolve(file))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElse(path.resolve(file));
     }
 
     private static String withoutEnding(String file) {

@@ -28,7 +28,7 @@ public final class DrillReader {
     /** The file name extension of drills. */
     public static final String ENDING = ".yaml";
 
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
+    static final Pattern NAME = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
 
     private static final int SIZE_LIMIT = 64 * 1_024;
 
