@@ -59,7 +59,8 @@ usage: ./verify [--full | STAGE...] [--no-cluster] [--install | --no-install]
   --install     Install missing packages without asking.
   --no-install  Never install packages.
 
-./verify runs these stages (minutes on two cores):
+./verify runs these stages (minutes on two cores); lint and unit run
+beside the stages that follow them:
 $(print_stages quick)
 
 ./verify --full adds:
@@ -99,7 +100,7 @@ select_stages() {
     [ "$full" = no ] || [ -z "$named" ] || refuse_usage "--full runs all stages; give either --full or names"
     [ "$full" = no ] || named=$all_stages
     [ -n "$named" ] || named=$(stages_of quick)
-    [ "$named" = ' lint' ] || build_is_current || named="build $named"
+    [ "$named" = ' lint' ] || [ -n "${MUSTER_VERIFY_BUILT:-}" ] || build_is_current || named="build $named"
     if among dashboards "$named" && ! metrics_are_current; then named="drills $named"; fi
     stages='' left_out=''
     for word in $all_stages; do

@@ -9,7 +9,7 @@ is_root() { [ "$(id -u)" = 0 ]; }
 # copy_tree PLACE OWNER [OPTION]: copies the sources and the build, unless PLACE exists; OPTION is one of tar's.
 copy_tree() {
     [ ! -d "$1" ] || return 0
-    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude=surefire-reports --exclude=newer-servers ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
+    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude='surefire*' --exclude=newer-servers ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
     ! is_root || chown -R "$2:$2" "$1"
 }
 

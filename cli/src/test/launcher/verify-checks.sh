@@ -82,6 +82,10 @@ printf '#!/bin/sh\necho $1\n' | tee "$small/drills/new.sh" >"$small/drills/namel
 echo gone.sh >>"$small/cli/src/test/launcher/unchecked-scripts.txt"
 printf 'final class OddTest {\n    @Tag("nightly")\n    @Test\n}\n' >"$java/OddTest.java"
 verify lint
+cp "$scratch/out" "$scratch/alone"
+verify lint build
+check "a stage in the background counts like any other" all 'ended 1' 'printed "^lint .* 4 failed"' 'printed "passed, 4 failed$"' \
+    'same "$(grep -c FAILED "$scratch/out")" "$(grep -c FAILED "$scratch/alone")"'
 check "every new script is linted" all 'ended 1' 'printed "FAILED: shellcheck drills/new.sh"' 'printed "FAILED: shellcheck drills/nameless"'
 check "a tag that no stage runs fails" all 'printed "FAILED: every tag"' 'printed "OddTest.java:2:"'
 check "a listed script that is gone fails" printed gone.sh
