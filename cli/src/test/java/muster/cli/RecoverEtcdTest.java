@@ -53,6 +53,7 @@ class RecoverEtcdTest {
             --servers n1,n2,n1          | --servers names n1 twice                 | name each server once
             --servers n1,-oProxyCommand | invalid host name "-oProxyCommand"       | --servers n1,n2,n3
             --servers n1,,n2            | invalid host name ""                     | --servers n1,n2,n3
+            --servers n1 --cancel --dry-run | --cancel cannot be combined with     | muster recover etcd --help
             --dry-run                   | name the servers of the cluster          | muster recover etcd --servers N1,N2,N3
             """)
     void invalidSelection_isRefused(String arguments, String text, String next) throws Exception {

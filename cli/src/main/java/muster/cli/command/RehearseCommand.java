@@ -27,6 +27,7 @@ import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.pages.runbook.PageAddresses;
 import muster.pages.runbook.PageCommand;
+import muster.pages.runbook.PageSettings;
 import muster.pages.runbook.PageStep;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
@@ -145,8 +146,9 @@ public final class RehearseCommand extends MusterCommand {
     }
 
     private List<PageCommand> page(Drill drill, SiteKind kind, String chosen) {
-        return PageCommand.of(new PageAddresses(sites().registry().etcdUrls(chosen))
-                .fill(RunbookFile.of(drill, kind, RunbookRecording.NONE)));
+        return PageCommand.of(new PageSettings(sites().registry().k3sSettings(chosen))
+                .fill(new PageAddresses(sites().registry().etcdUrls(chosen))
+                        .fill(RunbookFile.of(drill, kind, RunbookRecording.NONE))));
     }
 
     private UnattendedRehearsal rehearsal(List<PageCommand> page) {

@@ -13,6 +13,7 @@ import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.pages.runbook.IncidentDrills;
 import muster.pages.runbook.PageAddresses;
+import muster.pages.runbook.PageSettings;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookFolder;
 import muster.pages.runbook.SiteKind;
@@ -130,7 +131,8 @@ public final class RunbookCommand extends MusterCommand {
         String page = installed(context()).text(incident, chosen);
         return site == null || chosen == SiteKind.lab
                 ? page
-                : new PageAddresses(sites().registry().etcdUrls(site)).fill(page);
+                : new PageSettings(sites().registry().k3sSettings(site))
+                        .fill(new PageAddresses(sites().registry().etcdUrls(site)).fill(page));
     }
 
     /** Returns the kind of a site that the operator has added. */

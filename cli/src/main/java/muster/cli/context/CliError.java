@@ -120,6 +120,11 @@ public enum CliError implements ErrorTemplate {
     RECONCILIATION_INCOMPLETE("the reconciliation of {loser} is incomplete: {reason}"),
     ANOTHER_RECONCILIATION_INCOMPLETE(
             "reconciliation-incomplete", "another reconciliation is incomplete: that of {loser}"),
+    CANCEL_TOO_LATE(
+            "the recovery of {site} cannot be canceled: {node} was reset, and the old data of the other servers would form a second cluster"),
+    CANCEL_WITH_OPTION(
+            "flags-exclude-each-other", "--cancel cannot be combined with --dry-run, --survivor or --snapshot"),
+    RECOVERY_CANCELED("the recovery of {site} was canceled, and it has no quorum"),
     RECOVERY_INCOMPLETE("the recovery of {site} is incomplete: {reason}"),
     RECOVERY_NOT_CONFIRMED(
             "the recovery stops the cluster and rebuilds it from one server. To confirm, type {site}{typed}"),

@@ -56,7 +56,13 @@ public final class RecoveryScreen {
                 .formatted(
                         Paragraph.line(step.server().node()),
                         Paragraph.line(step.command().text()))));
-        return text.append('\n').toString();
+        return text.append("""
+
+                        "k3s server" runs in the unit k3s, with the server's own flags, files and
+                        variables, except a server to join. A server without a token joins with the
+                        one that K3s has stored. Your files are not changed.
+
+                        """).toString();
     }
 
     /**

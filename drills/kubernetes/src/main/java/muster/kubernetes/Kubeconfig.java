@@ -50,7 +50,13 @@ public final class Kubeconfig {
      *     in it has expired
      */
     public static Kubeconfig read(Path file, @Nullable String context) {
-        KubeconfigLocations locations = KubeconfigLocations.of(file, text(file));
+        String text = text(file);
+        if (text.lines().map(String::strip).allMatch(line -> line.isEmpty() || line.startsWith("#"))) {
+            throw UserException.usage(
+                    KubernetesError.KUBECONFIG_INCOMPLETE.with(file, "content"),
+                    "copy /etc/rancher/k3s/k3s.yaml from a server");
+        }
+        KubeconfigLocations locations = KubeconfigLocations.of(file, text);
         Config config = config(file, context, locations);
         List<String> contexts =
                 config.getContexts().stream().map(NamedContext::getName).toList();

@@ -58,6 +58,11 @@ final class KubeconfigTest {
     }
 
     @Test
+    void emptyFile_isRefused() throws IOException {
+        refused(write("\n# nothing\n"), null, error(KubernetesError.KUBECONFIG_INCOMPLETE), "k3s.yaml");
+    }
+
+    @Test
     void read_usesNamedOrElseCurrentContext() throws IOException {
         Path file = write(TWO.formatted(""));
         assertThat(Kubeconfig.read(file, "staging").server()).isEqualTo(URI.create("https://10.0.0.2:6443/"));

@@ -1,6 +1,5 @@
 package muster.sites;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,6 @@ import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.api.KubernetesStateSource;
 import muster.kubernetes.api.KubernetesStore;
-import muster.kubernetes.api.LeaseStore;
-import muster.kubernetes.api.LeasedWork;
 import muster.kubernetes.api.PodStore;
 import muster.kubernetes.pods.PodSearch;
 import muster.kubernetes.pods.PodSet;
@@ -55,7 +52,6 @@ public final class SiteCluster implements RegisteredSite {
 
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final int CLIENT_PORT = 2379;
-    private static final int API_PORT = 6443;
 
     private final SiteContext context;
     private final K3sCluster cluster;
@@ -97,22 +93,35 @@ public final class SiteCluster implements RegisteredSite {
         boolean opened = false;
         try {
             SiteSnapshot snapshot = inspect(access);
-            requireEtcd(snapshot);
-            List<SiteServer> servers = servers(snapshot, new EtcdEndpoints(access).members(snapshot));
+            boolean sole = SoleServerCluster.is(snapshot);
+            SoleServerCluster withoutEtcd = new SoleServerCluster(context, this.cluster, snapshot, access);
+            if (!sole) {
+                requireEtcd(snapshot);
+            }
+            List<SiteServer> servers = sole
+                    ? List.of(withoutEtcd.server())
+                    : servers(snapshot, new EtcdEndpoints(access).members(snapshot));
             requireSurveys(snapshot, servers);
+            DrillReadiness.requireBothRoles(drill, snapshot);
             new DrillReadiness(this.cluster.name(), access, servers).require(drill);
             List<Member> members = servers.stream()
                     .map(server -> new Member(server.node(), server.node(), server.client()))
                     .toList();
             for (String word : drill.secondaryStores()) {
+                if (sole) {
+                    withoutEtcd.secondary(word, servers.getFirst()).ifPresent(secondary::add);
+                    continue;
+                }
                 EtcdStore etcd = EtcdStore.withoutHttp(members, keys(snapshot));
-                Store store = inLanguage(word, etcd, members, servers);
+                Store store = inLanguage(word, etcd, members, servers, access);
                 secondary.add(new SecondaryStore(store, members, timers(snapshot)));
                 VoterCheck.require(etcd, members, statusCommand());
                 StatusProbe.pollAll(store, members, System.nanoTime(), DEADLINE);
             }
             ClusterStateSource stateSource = new KubernetesStateSource(
-                    this.cluster.kubeconfig(), apiServers(servers), List.of(set.namespace(), PodStore.NAMESPACE));
+                    this.cluster.kubeconfig(),
+                    ApiStores.servers(servers, access),
+                    List.of(set.namespace(), PodStore.NAMESPACE));
             opened = true;
             return new OpenCluster(new RunContext(cluster.site(), cluster.store(), secondary, stateSource));
         } finally {
@@ -135,11 +144,17 @@ public final class SiteCluster implements RegisteredSite {
         boolean opened = false;
         try {
             SiteSnapshot snapshot = inspect(access);
+            if (SoleServerCluster.is(snapshot)) {
+                OpenCluster sole = new SoleServerCluster(context, cluster, snapshot, access).open(store, policy, drill);
+                opened = true;
+                return sole;
+            }
             requireEtcd(snapshot);
             EtcdKeys keys = keys(snapshot);
             List<SiteServer> servers = servers(snapshot, new EtcdEndpoints(access).members(snapshot));
             requireSurveys(snapshot, servers);
             if (drill != null) {
+                DrillReadiness.requireBothRoles(drill, snapshot);
                 new DrillReadiness(cluster.name(), access, servers).require(drill);
             }
             ServerSite site = new ServerSite(
@@ -155,8 +170,9 @@ public final class SiteCluster implements RegisteredSite {
             VoterCheck.require(etcd, site.members(), statusCommand());
             // Perform the TLS and gRPC handshakes now, so that later queries do not spend their deadlines on them.
             StatusProbe.pollAll(etcd, site.members(), System.nanoTime(), DEADLINE);
+            Store client = inLanguage(store, etcd, site.members(), servers, access);
             opened = true;
-            return new OpenCluster(site, inLanguage(store, etcd, site.members(), servers));
+            return new OpenCluster(site, client);
         } finally {
             if (!opened) {
                 access.close();
@@ -164,7 +180,7 @@ public final class SiteCluster implements RegisteredSite {
         }
     }
 
-    /** Returns the nodes with an etcd member, and the nodes with open faults in pods. */
+    /** Returns the voters, and the nodes with open faults in pods. */
     @Override
     public ServerSite nodes() {
         List<SiteServer> servers = voters(context.registry().nodes(cluster.name()));
@@ -185,19 +201,17 @@ public final class SiteCluster implements RegisteredSite {
                 context.state().recoveries());
     }
 
+    /** The only server of a cluster counts as a voter also without etcd: the cluster stops with it. */
     private static List<SiteServer> voters(List<KnownNode> nodes) {
+        boolean sole = nodes.stream().filter(KnownNode::server).count() == 1;
         return nodes.stream()
-                .filter(SiteCluster::votes)
+                .filter(node -> node.server() && (sole || node.member() != null))
                 .map(node -> new SiteServer(
                         node.name(),
                         address(node),
                         EtcdEndpoints.uri(address(node), CLIENT_PORT),
-                        NodeSurvey.USUAL_DATA))
+                        node.lastLayout().data()))
                 .toList();
-    }
-
-    private static boolean votes(KnownNode node) {
-        return node.server() && node.member() != null;
     }
 
     /**
@@ -230,8 +244,17 @@ public final class SiteCluster implements RegisteredSite {
     }
 
     private PodCluster pods(NodeAccess access) throws InterruptedException {
-        List<KnownNode> nodes = inspect(access).nodes();
-        List<SiteServer> voters = voters(nodes);
+        SiteSnapshot snapshot = inspect(access);
+        List<KnownNode> nodes = snapshot.nodes();
+        List<SiteServer> voters = voters(nodes).stream()
+                .map(voter -> new SiteServer(
+                        voter.node(),
+                        voter.address(),
+                        voter.inner(),
+                        voter.client(),
+                        voter.data(),
+                        snapshot.surveys().get(voter.node())))
+                .toList();
         return new PodCluster(
                 new PodSite.PodPlace(identity(voters), voters, set),
                 new PodSearch(new ApiServers(cluster.kubeconfig(), ApiAddresses.of(cluster.kubeconfig(), nodes))),
@@ -240,36 +263,15 @@ public final class SiteCluster implements RegisteredSite {
     }
 
     /** Returns the store with this ID. All stores use the same etcd client to find the leader. */
-    private Store inLanguage(String store, EtcdStore etcd, List<Member> members, List<SiteServer> servers) {
-        List<Member> api = apiServers(servers);
-        return switch (store) {
-            case LabSite.ETCD -> etcd;
-            case KubernetesStore.NAME -> new KubernetesStore(cluster.kubeconfig(), api, etcd, members);
-            case PodStore.NAME -> new PodStore(new KubernetesStore(cluster.kubeconfig(), api, etcd, members));
-            default -> leased(store, new KubernetesStore(cluster.kubeconfig(), api, etcd, members));
-        };
-    }
-
-    private List<Member> apiServers(List<SiteServer> servers) {
-        return servers.stream()
-                .map(server -> new Member(server.node(), server.node(), apiServer(server)))
-                .toList();
-    }
-
-    private static LeaseStore leased(String store, KubernetesStore api) {
-        for (LeasedWork work : LeasedWork.values()) {
-            if (work.store().equals(store)) {
-                return new LeaseStore(work, api);
-            }
-        }
-        throw new IllegalStateException("no such store on a K3s cluster: " + store);
-    }
-
-    /** Returns the address of a server's API. The port is that of the kubeconfig if it names a server directly, or else K3s's default. */
-    private URI apiServer(SiteServer server) {
-        URI named = cluster.kubeconfig().server();
-        boolean direct = named.getPort() > 0 && !named.getHost().equals("127.0.0.1");
-        return EtcdEndpoints.uri(server.address(), direct ? named.getPort() : API_PORT);
+    private Store inLanguage(
+            String store, EtcdStore etcd, List<Member> members, List<SiteServer> servers, NodeAccess access)
+            throws InterruptedException {
+        return store.equals(LabSite.ETCD)
+                ? etcd
+                : ApiStores.of(
+                        store,
+                        new KubernetesStore(cluster.kubeconfig(), ApiStores.servers(servers, access), etcd, members),
+                        servers);
     }
 
     private ServerSite.Identity identity(List<SiteServer> servers) {
@@ -340,13 +342,15 @@ public final class SiteCluster implements RegisteredSite {
             servers.add(new SiteServer(
                     node.name(),
                     address(node),
+                    address(node),
                     member.client(),
-                    survey == null ? NodeSurvey.USUAL_DATA : survey.data()));
+                    survey == null ? node.lastLayout().data() : survey.data(),
+                    survey));
         }
         return servers;
     }
 
-    private static String address(KnownNode node) {
+    static String address(KnownNode node) {
         return Objects.requireNonNullElse(
                 node.memberAddress(), Objects.requireNonNullElse(node.address(), node.name()));
     }

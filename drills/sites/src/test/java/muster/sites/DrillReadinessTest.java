@@ -8,6 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
@@ -18,6 +19,8 @@ import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
 import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
+import muster.kubernetes.settings.RecordedServer;
 import muster.kubernetes.site.SiteServer;
 import muster.sites.error.SiteError;
 import org.junit.jupiter.api.Test;
@@ -55,7 +58,33 @@ class DrillReadinessTest {
                 error(SiteError.NO_SNAPSHOT).with("newest", ": the newest is 30 h old, on n1"));
         assertThatCode(() -> ready(aged(Duration.ofHours(7))).require(drill(new Target.Every())))
                 .doesNotThrowAnyException();
-        assertThatCode(() -> ready(none).require(drill(new Target.Leader()))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void oneTarget_losesTheQuorumOfFewerThanThreeServers() {
+        String none = "now %d\nuser 0".formatted(now);
+        for (int size : List.of(1, 2)) {
+            assertThatThrownBy(
+                            () -> ready(none, size, RecordedServer.installed()).require(drill(new Target.Leader())))
+                    .satisfies(error(SiteError.NO_SNAPSHOT));
+        }
+        assertThatCode(() -> ready(none, 3, RecordedServer.installed()).require(drill(new Target.Leader())))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> ready(none, 1, RecordedServer.installed().state("sqlite yes\n"))
+                        .require(drill(new Target.Every())))
+                .as("SQLite has no snapshots")
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void unsupportedSystem_isRefused() {
+        String fine = aged(Duration.ZERO);
+        assertThatThrownBy(() -> ready(fine, 3, RecordedServer.installed().state("read-only-units yes\n"))
+                        .require(drill(new Target.Leader())))
+                .satisfies(error(KubernetesError.UNITS_READ_ONLY));
+        assertThatThrownBy(() -> ready(fine, 3, RecordedServer.installed("--node-ip=fd00::1"))
+                        .require(drill(new Target.Leader())))
+                .satisfies(error(KubernetesError.IPV6_NOT_SUPPORTED));
     }
 
     private static void refused(String output, Target target, ExpectedError expected) {
@@ -69,8 +98,20 @@ class DrillReadinessTest {
     }
 
     private static DrillReadiness ready(String output) {
-        SiteServer server = new SiteServer("n1", "198.18.1.1", URI.create("https://198.18.1.1:2379"), "/data");
-        return new DrillReadiness("home", new FixedReplyAccess(output), List.of(server));
+        return ready(output, 3, RecordedServer.installed());
+    }
+
+    private static DrillReadiness ready(String output, int size, RecordedServer recorded) {
+        List<SiteServer> servers = IntStream.rangeClosed(1, size)
+                .mapToObj(number -> new SiteServer(
+                        "n" + number,
+                        "198.18.1.1",
+                        "198.18.1.1",
+                        URI.create("https://198.18.1.1:2379"),
+                        "/data",
+                        recorded.survey()))
+                .toList();
+        return new DrillReadiness("home", new FixedReplyAccess(output), servers);
     }
 
     private static Drill drill(Target target) {

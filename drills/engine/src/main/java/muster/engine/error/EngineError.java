@@ -33,6 +33,7 @@ public enum EngineError implements ErrorTemplate {
     LOCK_UNREADABLE("cannot read the lock file {file}: {reason}"),
     LOST_ROWS_UNREADABLE("cannot read the rows that {member} kept: {reason}"),
     NO_HOME("HOME is not set"),
+    NO_FOLLOWER("the drill targets a follower, but the cluster has only one member"),
     NO_LEADER("the drill targets the leader, but there is no leader"),
     TARGET_OUT_OF_RANGE("no-target", "the drill targets member {number}, but there are only {count}"),
     NO_FAILED_MEMBER("no-target", "the drill targets the failed member, but no fault is active"),

@@ -234,8 +234,10 @@ public final class Planner {
     }
 
     private Prediction untilRecovered(Step.Inject inject) {
-        Duration most =
-                inject.length().plus(timers().election().multipliedBy(4)).plus(RESTART);
+        Duration most = inject.length()
+                .plus(inject.fault().downtime())
+                .plus(timers().election().multipliedBy(4))
+                .plus(RESTART);
         return new Prediction.UntilRecovery(inject.length(), most);
     }
 

@@ -25,7 +25,12 @@ record TargetResolver(List<Member> members) {
     List<Member> resolve(Target target, LeadershipView view) {
         return switch (target) {
             case Target.Leader any -> List.of(leader(view));
-            case Target.Follower any -> List.of(leaderFirst(view).get(1));
+            case Target.Follower any -> {
+                if (members.size() == 1) {
+                    throw new UserException(EngineError.NO_FOLLOWER.with(), "choose another drill: muster drills");
+                }
+                yield List.of(leaderFirst(view).get(1));
+            }
             case Target.QuorumOfMembers any -> {
                 Quorum quorum = new Quorum(members.size(), members.size());
                 yield leaderFirst(view).subList(0, quorum.tolerates() + 1);

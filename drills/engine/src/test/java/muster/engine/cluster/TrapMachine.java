@@ -55,21 +55,20 @@ public final class TrapMachine implements AutoCloseable {
             case $* in
                 *MainPID*) pid=$(cat /run/main 2>/dev/null); [ -e "/proc/${pid:-none}" ] && echo "$pid" || echo 0 ;;
                 *ExecStart*) echo '{ path=/usr/local/bin/k3s ; argv[]=/usr/local/bin/k3s server ; ignore_errors=no ; }' ;;
+                *FragmentPath*) echo /etc/systemd/system/k3s.service ;;
+                *NRestarts*) echo 0 ;;
                 *is-system-running*) echo running ;;
                 *is-active*) [ "$("$0" MainPID)" = 0 ] && echo inactive || echo active ;;
                 *list-unit-files*) ;;
                 *start*)
                     # A reset ends by itself.
-                    grep -rqs cluster-reset /run/systemd && exit 0
+                    grep -rqs '^Restart=no' /run/systemd && exit 0
                     tail -f /dev/null >/dev/null 2>&1 &
                     echo $! >/run/main
                     ;;
                 *stop*) kill -KILL "$(cat /run/main)" ;;
             esac
             exit 0
-            END
-            program busctl <<'END'
-            echo 'a(sasbttttuii) 1 "/usr/local/bin/k3s" 2 "/usr/local/bin/k3s" "server" false 0 0 0 0 0 0 0'
             END
             program journalctl <<'END'
             case $* in

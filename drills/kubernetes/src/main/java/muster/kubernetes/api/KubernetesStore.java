@@ -18,6 +18,7 @@ import muster.engine.history.StatusSample;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.error.KubernetesError;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Kubernetes API as a store. Registers are ConfigMaps in the namespace {@code muster}, and each API server is
@@ -43,7 +44,7 @@ public final class KubernetesStore implements Store {
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(16);
 
     private final List<Member> servers;
-    private final Store etcd;
+    private final @Nullable Store etcd;
     private final ApiConnections connections;
     private final ServerViews views;
 
@@ -56,10 +57,25 @@ public final class KubernetesStore implements Store {
      * @param members the etcd members of the same nodes
      */
     public KubernetesStore(Kubeconfig kubeconfig, List<Member> servers, Store etcd, List<Member> members) {
+        this(kubeconfig, servers, etcd, members, "etcd");
+    }
+
+    /**
+     * Creates the store of a cluster that has one server and no embedded etcd. While it is ready, that server counts
+     * as the leader.
+     *
+     * @param datastore the name of its datastore, for reports
+     */
+    public static KubernetesStore withoutEtcd(Kubeconfig kubeconfig, Member server, String datastore) {
+        return new KubernetesStore(kubeconfig, List.of(server), null, List.of(), datastore);
+    }
+
+    private KubernetesStore(
+            Kubeconfig kubeconfig, List<Member> servers, @Nullable Store etcd, List<Member> members, String datastore) {
         this.servers = List.copyOf(servers);
         this.etcd = etcd;
         connections = new ApiConnections(kubeconfig);
-        views = new ServerViews(connections, servers, etcd, members);
+        views = new ServerViews(connections, servers, etcd, members, datastore);
     }
 
     @Override
@@ -75,7 +91,9 @@ public final class KubernetesStore implements Store {
                         .formatted(ApiRequests.CONNECT.toMillis(), CALL_DEADLINE.toSeconds()),
                 "a write is one JSON patch of one ConfigMap; a compare-and-set is a read and a patch with the resourceVersion read",
                 "a local read is a list with resourceVersion=0, from the server's watch cache",
-                "status: /readyz of each API server, and the status of the etcd member on the same node");
+                etcd == null
+                        ? "status: /readyz of the only API server; there is no etcd, so its role and term are nominal"
+                        : "status: /readyz of each API server, and the status of the etcd member on the same node");
     }
 
     @Override
@@ -147,7 +165,9 @@ public final class KubernetesStore implements Store {
     @Override
     public void close() {
         connections.close();
-        etcd.close();
+        if (etcd != null) {
+            etcd.close();
+        }
     }
 
     /** Returns a sender of requests that any API server may answer. */

@@ -40,6 +40,7 @@ public final class PodStore implements Store {
     private static final Duration LATE = Duration.ofSeconds(4);
 
     private final KubernetesStore api;
+    private final Map<String, String> hosts;
     private final HttpClient web = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(TRY)
@@ -50,9 +51,11 @@ public final class PodStore implements Store {
      * Creates the store.
      *
      * @param api the store for the ConfigMaps; closed with this object
+     * @param hosts the address of each node by its name, since its API server may be reached through a tunnel
      */
-    public PodStore(KubernetesStore api) {
+    public PodStore(KubernetesStore api, Map<String, String> hosts) {
         this.api = api;
+        this.hosts = Map.copyOf(hosts);
     }
 
     @Override
@@ -189,8 +192,8 @@ public final class PodStore implements Store {
         return RunObjects.core("services", run);
     }
 
-    private static URI uri(Member server, int port) {
-        String host = server.client().getHost();
+    private URI uri(Member server, int port) {
+        String host = hosts.getOrDefault(server.node(), server.client().getHost());
         return URI.create("http://%s:%d/".formatted(host, port));
     }
 }

@@ -28,10 +28,13 @@ final class ServerViews {
     private static final ApiRequests.Request READY =
             ApiRequests.Request.get("/readyz?exclude=etcd&exclude=etcd-readiness");
 
+    private static final ApiRequests.Request READY_WITH_DATASTORE = ApiRequests.Request.get("/readyz");
+
     private static final ApiRequests.Request VERSION = ApiRequests.Request.get("/version");
 
     private final ApiConnections connections;
-    private final Store etcd;
+    private final @Nullable Store etcd;
+    private final String datastore;
     private final Map<String, Member> membersByNode;
     private final Map<String, String> namesByMember;
     private final Map<String, String> versions = new ConcurrentHashMap<>();
@@ -40,10 +43,17 @@ final class ServerViews {
      * Creates the queries.
      *
      * @param servers the API servers, one for each node
-     * @param etcd the client of the etcd members
+     * @param etcd the client of the etcd members; null if the only server has none
      * @param members the etcd members of the same nodes
+     * @param datastore the name of the datastore
      */
-    ServerViews(ApiConnections connections, List<Member> servers, Store etcd, List<Member> members) {
+    ServerViews(
+            ApiConnections connections,
+            List<Member> servers,
+            @Nullable Store etcd,
+            List<Member> members,
+            String datastore) {
+        this.datastore = datastore;
         this.connections = connections;
         this.etcd = etcd;
         membersByNode = members.stream().collect(Collectors.toMap(Member::node, member -> member));
@@ -56,14 +66,18 @@ final class ServerViews {
     StatusSample inspect(Member server, long zeroNanos, Duration deadline) throws InterruptedException {
         long asked = System.nanoTime() - zeroNanos;
         ApiRequests requests = connections.of(server);
-        CompletableFuture<ApiRequests.Reply> ready = requests.send(READY, deadline);
+        CompletableFuture<ApiRequests.Reply> ready =
+                requests.send(etcd == null ? READY_WITH_DATASTORE : READY, deadline);
         CompletableFuture<ApiRequests.@Nullable Reply> version = versions.containsKey(server.name())
                 ? CompletableFuture.completedFuture(null)
                 : requests.send(VERSION, deadline).thenApply(reply -> reply);
         Member member = membersByNode.get(server.node());
-        StatusSample.Response own = member == null
-                ? new StatusSample.InvalidResponse("no etcd member is known on node " + server.node())
-                : etcd.inspect(member, zeroNanos, deadline).response();
+        StatusSample.Response own = etcd == null
+                ? new StatusSample.RaftSample(
+                        server.name(), StatusSample.Role.LEADER, server.name(), 1, 0, 0, "", 0, List.of())
+                : member == null
+                        ? new StatusSample.InvalidResponse("no etcd member is known on node " + server.node())
+                        : etcd.inspect(member, zeroNanos, deadline).response();
         StatusSample.Response response =
                 response(server, own, ready, version, deadline.toNanos() - (System.nanoTime() - zeroNanos - asked));
         return new StatusSample(server.name(), asked, System.nanoTime() - zeroNanos, response);
@@ -124,7 +138,7 @@ final class ServerViews {
                 raft.term(),
                 raft.index(),
                 raft.applied(),
-                "%s, etcd %s".formatted(version, raft.version()),
+                "%s, %s %s".formatted(version, datastore, raft.version()).strip(),
                 raft.databaseBytes(),
                 raft.alarms());
     }

@@ -106,7 +106,11 @@ final class EtcdChecks {
     }
 
     private void snapshot() {
-        Suggestion remedy = Suggestion.of("on a server: k3s etcd-snapshot save");
+        Suggestion remedy = examined.snapshot().nodes().stream()
+                .filter(node -> examined.snapshot().member(node) != null)
+                .findFirst()
+                .map(node -> node.lastLayout().snapshotAdvice(node.name()))
+                .orElse(Suggestion.of("on a server: k3s etcd-snapshot save"));
         Optional<NewestSnapshot> newest = NewestSnapshot.of(examined.checkups(), now);
         if (newest.isEmpty()) {
             findings.add(SiteFinding.bad(ETCD, "snapshot", "none on any queried server", remedy));

@@ -3,10 +3,15 @@ package muster.kubernetes.doctor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
+import muster.engine.error.UserException;
 import muster.kubernetes.Permission;
+import muster.kubernetes.settings.ServerLayout;
 import muster.kubernetes.status.KnownNode;
+import muster.kubernetes.status.NodeSurvey;
+import muster.kubernetes.status.ServerFitness;
 
 /** Checks each server and the access to it. */
 final class NodeChecks {
@@ -68,6 +73,48 @@ final class NodeChecks {
         findings.add(SiteDoctor.clock(node, checkup.aheadSeconds(), Suggestion.of("on %s: timedatectl", node)));
         findings.add(tools(node, checkup));
         disk(node, checkup);
+        NodeSurvey survey = examined.snapshot().surveys().get(node);
+        if (survey != null && survey.settings().systemd()) {
+            fitness(new ServerFitness(node, survey));
+        }
+    }
+
+    private void fitness(ServerFitness fitness) {
+        String node = fitness.node();
+        NodeSurvey survey = fitness.survey();
+        ServerLayout layout = survey.settings().layout();
+        boolean known =
+                check(node, "settings", "data in %s, API on port %d".formatted(layout.data(), layout.apiPort()), () -> {
+                    fitness.requireSupported();
+                    fitness.requireKnownSettings();
+                });
+        check(node, "faults", "signals reach K3s, and the node can recover by itself", () -> {
+            fitness.requireRecoveryTimer();
+            fitness.requireMainProcess();
+        });
+        if (survey.obstacles().lacks().contains("ip")) {
+            findings.add(SiteFinding.bad(
+                    node,
+                    "network",
+                    "it lacks ip",
+                    Suggestion.of("on %s: apt install iproute2 (or the equivalent on its system)", node)));
+        }
+        if (known && survey.wal()) {
+            check(node, "recovery", "it can be reset, and can join again without its data", fitness::requireJoin);
+        }
+    }
+
+    /** Adds the finding for a requirement, and returns whether it is met. */
+    private boolean check(String node, String name, String found, Runnable requirement) {
+        try {
+            requirement.run();
+            findings.add(SiteFinding.good(node, name, found));
+            return true;
+        } catch (UserException e) {
+            String text = String.valueOf(e.getMessage()).replaceFirst("^" + Pattern.quote(node) + ": ", "");
+            findings.add(new SiteFinding(node, name, false, text, e.remedy()));
+            return false;
+        }
     }
 
     private SiteFinding failures(String node) {
@@ -84,6 +131,13 @@ final class NodeChecks {
     static SiteFinding tools(String node, NodeCheckup checkup) {
         if (checkup.lacks().isEmpty()) {
             return SiteFinding.good(node, "tools", String.join(", ", NodeCheckup.TOOLS.keySet()));
+        }
+        if (checkup.lacks().contains("systemctl")) {
+            return SiteFinding.bad(
+                    node,
+                    "tools",
+                    "it has no systemd; systems such as Alpine and k3d are not supported",
+                    "run the drills in the lab: muster lab up");
         }
         List<String> packages = checkup.lacks().stream()
                 .map(tool -> Objects.requireNonNull(NodeCheckup.TOOLS.get(tool)))

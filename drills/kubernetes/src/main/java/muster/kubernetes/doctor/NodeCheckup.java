@@ -42,21 +42,22 @@ public record NodeCheckup(
             "timeout", "coreutils",
             "sync", "coreutils",
             "awk", "mawk",
+            "bash", "bash",
             "sed", "sed"));
 
     private static final Duration DEADLINE = Duration.ofSeconds(8);
     private static final int BLOCK = 1024;
 
     private static final ShellCommand QUERY = ShellCommand.script("""
-            folder=$1
-            shift
+            folder=$1 snapshots=$2
+            shift 2
             echo now $(date +%s)
             echo user $(id -u)
             for tool; do
                 command -v "$tool" >/dev/null || echo lacks "$tool"
             done
             [ -d "$folder" ] && df -Pk "$folder" | awk 'NR == 2 { print "free " $4; print "size " $2 }'
-            newest=$(stat -c %Y "$folder"/snapshots/* 2>/dev/null | sort -n | tail -n 1)
+            newest=$(stat -c %Y "$snapshots"/* 2>/dev/null | sort -n | tail -n 1)
             [ -z "$newest" ] || echo snapshot $newest
             exit 0
             """);
@@ -65,17 +66,23 @@ public record NodeCheckup(
         lacks = List.copyOf(lacks);
     }
 
+    /** Runs the commands on a node that keeps its snapshots, if it has any, in {@code snapshots} below its data. */
+    public static NodeCheckup of(String node, Shell shell, String data) throws InterruptedException {
+        return of(node, shell, data, data + "/snapshots");
+    }
+
     /**
      * Runs the commands on a node.
      *
-     * @param data the folder with the etcd data, which on K3s contains a folder {@code snapshots}; empty if unknown
+     * @param data the folder with the etcd data; empty if unknown
+     * @param snapshots the folder with the snapshots
      * @throws ClusterException if the node cannot be reached or its output is invalid
      * @throws muster.engine.error.UserException if access is denied
      * @throws InterruptedException if this thread is interrupted
      */
-    public static NodeCheckup of(String node, Shell shell, String data) throws InterruptedException {
+    public static NodeCheckup of(String node, Shell shell, String data, String snapshots) throws InterruptedException {
         Instant before = Instant.now();
-        Shell.Result result = shell.run(QUERY.with(data).with(List.copyOf(TOOLS.keySet())), DEADLINE);
+        Shell.Result result = shell.run(QUERY.with(data, snapshots).with(List.copyOf(TOOLS.keySet())), DEADLINE);
         Instant after = Instant.now();
         Map<String, Long> reported = new TreeMap<>();
         List<String> lacks = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Procedure;
@@ -28,6 +29,7 @@ public final class EtcdRecovery {
     public static final String LOST = "lost-keys";
 
     private static final String KEYS = "keys-before";
+    private static final String SNAPSHOT = "snapshot-revision";
     private static final Duration SETTLES = Duration.ofSeconds(60);
     private static final Pattern REVISION = Pattern.compile("revision (\\d+)");
 
@@ -39,7 +41,7 @@ public final class EtcdRecovery {
      * @param access the access to the nodes
      */
     public EtcdRecovery(NodeAccess access) {
-        this(access, (node, command, limit) -> access.shell(node).run(command, limit));
+        this.script = new RecoveryScript(access);
     }
 
     /**
@@ -106,17 +108,18 @@ public final class EtcdRecovery {
     /**
      * Runs the steps that can still be reverted: stops every server, and copies the survivor's data.
      *
-     * @throws ClusterException if a step fails; the recovery may then be continued or dropped
+     * @throws ClusterException if a step fails; the recovery may then be continued or canceled
      * @throws InterruptedException if this thread is interrupted
      */
     void prepare(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
         noteKeys(journal);
+        noteSnapshot(journal);
         List<PlannedStep> steps = PlannedStep.of(journal.begun());
         perform(journal, steps.subList(0, border(steps)), listener);
     }
 
     /**
-     * Runs the remaining steps. After the first of them has started, the recovery cannot be reverted and must be
+     * Runs the remaining steps. After the first of them has succeeded, the recovery cannot be reverted and must be
      * completed.
      */
     RecoveryResult finish(RecoveryJournal journal, RecoveryListener listener) throws InterruptedException {
@@ -146,20 +149,6 @@ public final class EtcdRecovery {
                 && reports.stream().anyMatch(MemberReport::serves);
     }
 
-    /**
-     * Cancels the recovery before any member was reset. Every server continues with its own data.
-     *
-     * @throws ClusterException if a server cannot be reached, or was already reset; this method may then be called
-     *     again
-     */
-    public void drop(RecoveryJournal journal) throws InterruptedException {
-        RecoveryEntry.Started startEntry = journal.begun();
-        for (RecoverableServer server : startEntry.servers()) {
-            script.step(server, "drop", startEntry.id(), "", Duration.ofSeconds(30));
-        }
-        journal.append(new RecoveryEntry.Closed(Instant.now()));
-    }
-
     private static int border(List<PlannedStep> steps) {
         int border = 0;
         while (!steps.get(border).verb().equals(PlannedStep.RESET)) {
@@ -181,7 +170,7 @@ public final class EtcdRecovery {
             if (step.verb().equals(PlannedStep.RESET)) {
                 requireAllDown(startEntry);
             }
-            String text = script.step(step.server(), step.verb(), startEntry.id(), step.word(), step.limit());
+            String text = script.step(step, startEntry.id());
             journal.append(new RecoveryEntry.Done(step.name(), Instant.now(), text));
             listener.done(step, text);
         }
@@ -220,6 +209,21 @@ public final class EtcdRecovery {
             write(journal.folder().resolve(KEYS), server == null ? "" : script.keys(server));
         }
         journal.append(new RecoveryEntry.Done(KEYS, Instant.now(), ""));
+    }
+
+    /** Some versions of K3s raise the revision when they restore, so only the file shows where its history ends. */
+    private void noteSnapshot(RecoveryJournal journal) throws InterruptedException {
+        RecoveryEntry.Started startEntry = journal.begun();
+        RecoverableServer survivor = server(startEntry, startEntry.survivor());
+        if (survivor != null
+                && !startEntry.snapshot().isEmpty()
+                && journal.reversible()
+                && journal.done(SNAPSHOT).isEmpty()) {
+            OptionalLong revision =
+                    script.snapshot(survivor, startEntry.snapshot()).revision();
+            journal.append(new RecoveryEntry.Done(
+                    SNAPSHOT, Instant.now(), revision.isPresent() ? "revision " + revision.getAsLong() : ""));
+        }
     }
 
     private MemberReport verified(RecoveryEntry.Started startEntry) throws InterruptedException {
@@ -269,7 +273,11 @@ public final class EtcdRecovery {
         DiscardedData loss = DiscardedData.of(
                 best == null ? "" : best.node(),
                 bestRevision,
-                kept(startEntry, started),
+                kept(
+                        startEntry,
+                        journal.done(SNAPSHOT)
+                                .filter(noted -> !noted.output().isEmpty())
+                                .orElse(started)),
                 read(journal.folder().resolve(KEYS)));
         write(journal.folder().resolve(LOST), String.join("\n", loss.keys()) + "\n");
         MemberReport.RaftPosition position = survivor.raftPosition();
@@ -286,8 +294,8 @@ public final class EtcdRecovery {
 
     /**
      * Returns the revision from which the cluster continued. If the survivor kept its own data and its last
-     * revision was known, it is that one. Otherwise it is the first revision that the survivor reported after the
-     * reset.
+     * revision was known, it is that one. Otherwise it is that of the snapshot, or else the first one that the
+     * survivor reported after the reset.
      */
     private static long kept(RecoveryEntry.Started startEntry, RecoveryEntry.Done started) {
         Optional<MemberReport.RaftPosition> own = startEntry.reports().stream()

@@ -12,12 +12,15 @@ import muster.engine.command.ShellCommand;
  * @param verb the verb of the nodes' script
  * @param word the argument of the verb; empty if there is none
  * @param limit the timeout
- * @param command the equivalent command, as an operator would type it on the server
+ * @param command the equivalent command on the server, without the server's own settings
  */
 public record PlannedStep(RecoverableServer server, String verb, String word, Duration limit, ShellCommand command) {
 
-    /** The first step that cannot be reverted. */
+    /** The first step that cannot be reverted once it has succeeded. */
     static final String RESET = "reset";
+
+    /** The script waits 280 s for a reset, and may copy the data before and after it. */
+    static final Duration RESET_LIMIT = Duration.ofMinutes(15);
 
     /** Returns a name that is unique within the recovery: {@code reset n1}. */
     public String name() {
@@ -55,7 +58,7 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
                 survivor,
                 RESET,
                 startEntry.snapshot(),
-                Duration.ofMinutes(4),
+                RESET_LIMIT,
                 startEntry.snapshot().isEmpty()
                         ? reset
                         : reset.with("--cluster-reset-restore-path=" + startEntry.snapshot())));
@@ -66,7 +69,7 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
                 steps.add(new PlannedStep(
                         server,
                         "aside",
-                        "",
+                        survivor.joinUrl(),
                         Duration.ofMinutes(2),
                         ShellCommand.of(
                                 "mv",
@@ -75,9 +78,9 @@ public record PlannedStep(RecoverableServer server, String verb, String word, Du
                 steps.add(new PlannedStep(
                         server,
                         "join",
-                        survivor.address(),
+                        survivor.joinUrl(),
                         Duration.ofMinutes(5),
-                        ShellCommand.of("k3s", "server", "--server", "https://%s:6443".formatted(survivor.address()))));
+                        ShellCommand.of("k3s", "server", "--server", survivor.joinUrl())));
             }
         }
         return steps;

@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -14,13 +15,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Procedure;
+import muster.engine.error.ClusterException;
+import muster.engine.error.CodedException;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.error.KubernetesError;
 
 /**
  * A recovery from quorum loss as an action of a drill, on servers whose data the drill has moved away.
  *
- * <p>Before the reset, a failure or an interrupt reverts the recovery, and the drill then restores the data. After
- * the reset, the old data must not be restored. Therefore the action ignores interrupts until it is complete. If it
+ * <p>Until the reset has succeeded, a failure reverts the recovery and restores the data. After that, the old data
+ * must not be restored. Therefore the action ignores interrupts from the start of the reset until it is complete. If it
  * fails in that phase, {@code muster recover etcd} continues from its journal, as after a crash.
  */
 public final class QuorumRecoveryAction implements Procedure {
@@ -85,39 +89,33 @@ public final class QuorumRecoveryAction implements Procedure {
                 .choose(restores ? spared.node() : null, Set.of(), restores);
         RecoveryEntry.Started startEntry = begun(reports, survivor.node(), snapshot);
         try (RecoveryJournal journal = RecoveryJournal.begin(recoveryContext.root(), startEntry)) {
-            prepare(recovery, journal, adapt(listener));
             left = true;
-            EtcdRecovery.RecoveryResult recoveryResult = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
+            EtcdRecovery.RecoveryResult recoveryResult;
+            try {
+                recovery.prepare(journal, adapt(listener));
+                recoveryResult = uninterrupted(() -> recovery.finish(journal, adapt(listener)));
+            } catch (RuntimeException | InterruptedException e) {
+                rollBack(journal, e);
+                if (!left && e instanceof CodedException) {
+                    throw new ClusterException(KubernetesError.RECOVERY_ROLLED_BACK.with(e.getMessage()), e);
+                }
+                throw e;
+            }
             left = false;
             return describe(
                     startEntry, survivor, recoveryResult, journal.folder().resolve(EtcdRecovery.LOST));
         }
     }
 
-    private void prepare(EtcdRecovery recovery, RecoveryJournal journal, EtcdRecovery.RecoveryListener listener)
-            throws InterruptedException {
-        boolean prepared = false;
+    private void rollBack(RecoveryJournal journal, Exception cause) {
         try {
-            recovery.prepare(journal, listener);
-            prepared = true;
-        } finally {
-            if (!prepared) {
-                drop(journal);
-            }
+            left = !uninterrupted(() -> new RecoveryRollback(recoveryContext.access(), journal).run(Set.of(), _ -> {}));
+        } catch (CodedException e) {
+            throw new ClusterException(
+                    KubernetesError.ROLLBACK_FAILED.with(
+                            Objects.requireNonNullElse(cause.getMessage(), "interrupted"), e.getMessage()),
+                    e);
         }
-    }
-
-    /**
-     * Bypasses the gate, so that the preparation is reverted even if the drill has lost its lock or drills were
-     * halted.
-     */
-    private void drop(RecoveryJournal journal) throws InterruptedException {
-        left = true;
-        uninterrupted(() -> {
-            new EtcdRecovery(recoveryContext.access()).drop(journal);
-            return journal;
-        });
-        left = false;
     }
 
     /** Runs the work to completion, and restores the thread's interrupt status afterwards. */

@@ -69,6 +69,11 @@ public final class RecoveryJournal implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Returns false if the journal shows that the survivor was reset. Otherwise only the survivor knows. */
+    public boolean reversible() {
+        return done(PlannedStep.RESET + " " + begun().survivor()).isEmpty();
+    }
+
     /** Closes the journal of an unfinished recovery whose servers no longer exist. */
     public void dismiss(Instant at) {
         append(new RecoveryEntry.Closed(at));

@@ -12,6 +12,7 @@ import muster.engine.error.UserException;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.status.NodeSurvey;
+import muster.kubernetes.status.ServerFitness;
 
 /**
  * Finds out which cluster the servers belong to that an operator named, for a cluster without API server and quorum.
@@ -55,7 +56,7 @@ public final class ServerDiscovery {
             if (!missing.isEmpty()) {
                 throw UserException.usage(
                         KubernetesError.VOTER_UNKNOWN.with(String.join(", ", missing)),
-                        "add its server to --servers; if that server is permanently lost, also: --lost SERVER");
+                        "add its server to --servers, which replaces --site; if that server is permanently lost, also: --lost SERVER");
             }
             if (!unknown.isEmpty()) {
                 throw new UserException(
@@ -134,6 +135,7 @@ public final class ServerDiscovery {
 
     private static void requireEtcd(DiscoveredServer server, boolean othersHaveEtcd) {
         String host = server.host();
+        new ServerFitness(host, server.survey()).requireSupported();
         if (!server.unit().equals("k3s")) {
             throw new UserException(
                     server.unit().isEmpty()
@@ -145,8 +147,12 @@ public final class ServerDiscovery {
                                     host, host)
                             : Suggestion.of("leave %s out of --servers", host));
         }
+        if (!server.survey().settings().runsEtcd()) {
+            throw new UserException(
+                    KubernetesError.SERVER_WITHOUT_ETCD.with(host), Suggestion.of("leave %s out of --servers", host));
+        }
         String endpoint = server.survey().endpoint();
-        if (endpoint != null) {
+        if (endpoint != null && !othersHaveEtcd) {
             throw new UserException(
                     KubernetesError.DATASTORE_IS_EXTERNAL.with(host, endpoint),
                     "recover that database with its own tools");
@@ -235,7 +241,7 @@ public final class ServerDiscovery {
         return reached.stream()
                 .filter(server -> server.host().equals(name))
                 .findFirst()
-                .map(server -> new RecoverableServer(
+                .map(server -> RecoverableServer.of(
                         name,
                         voters.stream()
                                 .filter(server::is)
@@ -243,7 +249,7 @@ public final class ServerDiscovery {
                                 .findFirst()
                                 .orElseGet(() ->
                                         server.addresses().stream().findFirst().orElse(name)),
-                        server.survey().data()))
+                        server.survey()))
                 .orElseGet(() -> new RecoverableServer(name, name, NodeSurvey.USUAL_DATA));
     }
 }

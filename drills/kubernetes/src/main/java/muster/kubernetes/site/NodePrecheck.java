@@ -15,8 +15,8 @@ final class NodePrecheck {
 
     private static final int NO_CURL = 3;
     private static final int NOT_THERE = 4;
-    private static final int NO_JOIN_ADDRESS = 5;
     private static final int JOINS_WRONG_SERVER = 6;
+    private static final int SSH_IN_TUNNEL = 7;
 
     private NodePrecheck() {}
 
@@ -28,11 +28,11 @@ final class NodePrecheck {
         Suggestion remedy = switch (result.exit()) {
             case NO_CURL -> Suggestion.of("install a curl that speaks HTTP/2 on every server");
             case NOT_THERE -> Suggestion.of("choose another drill: muster drills");
-            case NO_JOIN_ADDRESS ->
-                Suggestion.of(
-                        "write \"server: https://ADDRESS-OF-ANOTHER-SERVER:6443\" in place of \"cluster-init: true\" into its /etc/rancher/k3s/config.yaml");
             case JOINS_WRONG_SERVER ->
-                Suggestion.of("name another server, one that runs, in its /etc/rancher/k3s/config.yaml");
+                Suggestion.of("name another server, one that runs, in its --server, its config.yaml or its K3S_URL");
+            case SSH_IN_TUNNEL ->
+                Suggestion.of(
+                        "set the HostName of that node in your ssh configuration to its address in the local network");
             default -> Suggestion.of("muster doctor --site NAME");
         };
         return new UserException(KubernetesError.NODE_CHECK_FAILED.with(result.describe()), remedy);

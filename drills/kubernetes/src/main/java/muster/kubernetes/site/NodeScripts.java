@@ -47,7 +47,6 @@ final class NodeScripts {
             "recovery-timer.sh",
             "grpc.sh",
             "k3s-member.sh",
-            "can-rejoin.sh",
             "k3s-disk.sh",
             "lost-disk.sh",
             "containers.sh",

@@ -14,6 +14,7 @@ import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.QuorumRecoveryAction;
 import muster.kubernetes.recover.RecoverableServer;
+import muster.kubernetes.status.ServerFitness;
 
 /**
  * Builds the scripts that take the disks of K3s servers away, and the procedure that rebuilds their cluster from
@@ -25,6 +26,7 @@ final class QuorumLossFault {
     private static final String STEPS = "recover.sh";
 
     private final NodeScripts nodeScripts;
+    private final List<SiteServer> servers;
     private final QuorumRecoveryAction.Context recoveryContext;
 
     /**
@@ -35,13 +37,9 @@ final class QuorumLossFault {
     QuorumLossFault(
             String site, NodeScripts nodeScripts, List<SiteServer> servers, NodeAccess access, Path recoveries) {
         this.nodeScripts = nodeScripts;
+        this.servers = servers;
         this.recoveryContext = new QuorumRecoveryAction.Context(
-                site,
-                servers.stream()
-                        .map(server -> new RecoverableServer(server.node(), server.address(), server.data()))
-                        .toList(),
-                access,
-                recoveries);
+                site, servers.stream().map(SiteServer::recoverable).toList(), access, recoveries);
     }
 
     /**
@@ -65,16 +63,23 @@ final class QuorumLossFault {
     }
 
     /** Returns the command that saves an etcd snapshot on a server. */
-    ShellCommand snapshot(Member member) {
+    ShellCommand snapshot(SiteServer server) {
+        server.fitness().ifPresent(ServerFitness::requireKnownSettings);
         return nodeScripts
                 .command(STEPS)
-                .with("snapshot", member.node(), server(member).data(), "none");
+                .with(
+                        "snapshot",
+                        server.node(),
+                        server.data(),
+                        "none",
+                        server.layout().snapshots())
+                .with(server.layout().saveSnapshot());
     }
 
     /**
      * Returns the recovery procedure for an action; empty if the action is not a recovery.
      *
-     * @throws UserException if the cluster has fewer than three servers, or an even number of them
+     * @throws UserException if the cluster has fewer than three servers, or an even number of them, or if one could not be reset or join again
      */
     Optional<Procedure> procedure(ResolvedAction action) {
         return switch (action) {
@@ -90,12 +95,13 @@ final class QuorumLossFault {
     }
 
     private Procedure rebuilt(Member spared, boolean restores) {
-        int servers = recoveryContext.servers().size();
-        if (servers < 3 || servers % 2 == 0) {
+        if (servers.size() < 3 || servers.size() % 2 == 0) {
             throw new UserException(
-                    KubernetesError.TOO_FEW_SERVERS.with(recoveryContext.site(), servers),
+                    KubernetesError.TOO_FEW_SERVERS.with(recoveryContext.site(), servers.size()),
                     "choose another drill: muster drills");
         }
+        // The survivor is known only when the fault has struck. A server that can join can also be reset.
+        servers.forEach(server -> server.fitness().ifPresent(ServerFitness::requireJoin));
         return new QuorumRecoveryAction(recoveryContext, server(spared), restores);
     }
 

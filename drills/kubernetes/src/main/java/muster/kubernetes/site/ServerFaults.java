@@ -13,9 +13,14 @@ import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.status.ServerFitness;
 
 /** Builds the scripts for each fault on a server of a site. */
 final class ServerFaults {
+
+    private static final List<String> WITHOUT_ETCD = List.of("kill", "stop", "pause", "reboot", "power-cut");
+    private static final List<String> SIGNALS = List.of("kill", "pause", "lose-data", "lose-disk", "disk-full");
+    private static final List<String> ON_DATA = List.of("lose-data", "lose-disk", "disk-full");
 
     private final ServerUnit unit;
     private final NodeScripts nodeScripts;
@@ -52,12 +57,13 @@ final class ServerFaults {
     FaultScripts scripts(ResolvedFault fault) {
         Member member = fault.member();
         FaultSupport support = switch (unit.kind()) {
-            case K3S -> FaultSupport.K3S_SERVER;
+            case K3S, K3S_WITHOUT_ETCD -> FaultSupport.K3S_SERVER;
             case ETCD -> FaultSupport.HOST_ETCD;
         };
         if (!support.faults().contains(fault.id())) {
             throw support.refusal(fault);
         }
+        requirePossible(fault);
         return switch (fault) {
             case ResolvedFault.Kill _ -> scripts(member, "kill", "is-down", "start", "runs");
             case ResolvedFault.Terminate _ -> scripts(member, "terminate", "is-down", "start", "runs");
@@ -87,6 +93,26 @@ final class ServerFaults {
         };
     }
 
+    private void requirePossible(ResolvedFault fault) {
+        SiteServer server = server(fault.member());
+        if (unit.kind() == ServerUnit.Kind.K3S_WITHOUT_ETCD && !WITHOUT_ETCD.contains(fault.id())) {
+            throw ServerSite.unsupported("%s has no embedded etcd, and supports only %s"
+                    .formatted(server.node(), String.join(", ", WITHOUT_ETCD)));
+        }
+        boolean needsPeers = fault instanceof ResolvedFault.Cut
+                || (fault instanceof ResolvedFault.Impair impair && impair.from() != CutScope.CLIENTS);
+        if (needsPeers && servers.size() == 1) {
+            throw ServerSite.unsupported(
+                    "%s is the only server: it has no peers for %s".formatted(server.node(), fault.id()));
+        }
+        if (SIGNALS.contains(fault.id())) {
+            server.fitness().ifPresent(ServerFitness::requireMainProcess);
+        }
+        if (ON_DATA.contains(fault.id())) {
+            server.fitness().ifPresent(ServerFitness::requireKnownSettings);
+        }
+    }
+
     /** Returns the command that replaces a member with lost data by an empty one. */
     ShellCommand replace(Member lost) {
         return member.replace(server(lost));
@@ -95,7 +121,7 @@ final class ServerFaults {
     /** Returns the command that saves an etcd snapshot on a server. */
     ShellCommand snapshot(Member member) {
         requireK3s(member);
-        return recovery.snapshot(member);
+        return recovery.snapshot(server(member));
     }
 
     /** Returns the procedure for an action that involves several nodes; empty if the action involves only one. */
@@ -114,6 +140,9 @@ final class ServerFaults {
     }
 
     private void requireK3s(Member member) {
+        if (unit.kind() == ServerUnit.Kind.K3S_WITHOUT_ETCD) {
+            throw ServerSite.unsupported("%s has no embedded etcd to save or restore".formatted(member.name()));
+        }
         if (unit.kind() != ServerUnit.Kind.K3S) {
             throw ServerSite.noDisk(member);
         }

@@ -20,6 +20,8 @@ public record ServerUnit(Kind kind, String name, int clients, int peers) {
     public enum Kind {
         /** A K3s server with embedded etcd. */
         K3S,
+        /** A K3s agent, or the only server of a cluster with SQLite or an external datastore. */
+        K3S_WITHOUT_ETCD,
         /** A standalone etcd. */
         ETCD
     }
@@ -33,6 +35,11 @@ public record ServerUnit(Kind kind, String name, int clients, int peers) {
         if (!validName(name)) {
             throw new IllegalArgumentException("\"%s\" is not a valid unit name".formatted(name));
         }
+    }
+
+    /** Returns the unit of a K3s server that has no embedded etcd. */
+    public static ServerUnit withoutEtcd(int apiPort) {
+        return new ServerUnit(Kind.K3S_WITHOUT_ETCD, K3S.name, apiPort, apiPort);
     }
 
     /** Returns whether a unit name is valid. systemd also permits backslashes, which this method rejects. */
@@ -58,7 +65,7 @@ public record ServerUnit(Kind kind, String name, int clients, int peers) {
     String health(String address) {
         return switch (kind) {
             case K3S -> "127.0.0.1/2381";
-            case ETCD -> "%s/%d".formatted(address, clients);
+            case K3S_WITHOUT_ETCD, ETCD -> "%s/%d".formatted(address, clients);
         };
     }
 }

@@ -73,7 +73,7 @@ public record Datastore(Kind kind, String description) {
                     case EMBEDDED_ETCD ->
                         "embedded etcd, a member in each server: the etcd drills apply, and a member fails with its server";
                     case SQLITE ->
-                        "SQLite, one file on the only server: there is no election and no failover, so etcd drills do not apply. You can stop the server and check that pods keep running. cluster-init migrates it to etcd";
+                        "SQLite, one file on the only server: there is no election and no failover, so etcd drills do not apply. k3s-api-outage, k3s-server-kill and k3s-server-reboot do. cluster-init migrates it to etcd";
                     case EXTERNAL_POSTGRES ->
                         "PostgreSQL outside the cluster. " + NO_QUORUM
                                 + "To inspect its failover: muster status --servers postgresql://HOST/DATABASE";

@@ -73,7 +73,7 @@ public final class EtcdEndpoints {
         String address = Objects.requireNonNullElse(
                 node.memberAddress(), Objects.requireNonNullElse(node.address(), node.name()));
         URI direct = uri(address, CLIENT_PORT);
-        if (reachable(address)) {
+        if (reachable(address, CLIENT_PORT)) {
             routes.put(node.name(), direct);
             return direct;
         }
@@ -95,9 +95,10 @@ public final class EtcdEndpoints {
         return URI.create("https://%s:%d".formatted(host.contains(":") ? "[" + host + "]" : host, port));
     }
 
-    private static boolean reachable(String address) {
+    /** Returns whether this machine can connect to a port. */
+    public static boolean reachable(String address, int port) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, CLIENT_PORT), Math.toIntExact(DIRECT.toMillis()));
+            socket.connect(new InetSocketAddress(address, port), Math.toIntExact(DIRECT.toMillis()));
             return true;
         } catch (IOException e) {
             return false;

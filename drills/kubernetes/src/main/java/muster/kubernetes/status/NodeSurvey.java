@@ -48,7 +48,7 @@ public record NodeSurvey(
      * @param mounted true if etcd's directory is a mount point
      * @param noTokenFile true if the token file is missing or empty
      * @param readOnlyUnits true if no unit can be added to {@code /etc/systemd/system}
-     * @param lacks the missing programs that a recovery of etcd needs
+     * @param lacks the missing programs that a recovery of etcd or a network fault needs
      */
     public record Obstacles(
             @Nullable String elsewhere,

@@ -4,7 +4,7 @@
 #
 #   sh recover.sh VERB NODE DATA ID [WORD]
 #
-# DATA is K3s's data directory, ID the recovery's id. All verbs are idempotent:
+# DATA is K3s's data directory, ID the recovery's id. The functions of recover-launch.sh precede this text. All verbs are idempotent:
 #
 #   survey        prints the state of this server, one fact per line; changes nothing
 #   log FILE.PART prints 5 MiB of a file of etcd's write-ahead log, compressed and in base64; prints nothing behind its end. FILE 1 is the newest,
@@ -13,14 +13,16 @@
 #   stop          reserves this server for the recovery and stops k3s gracefully; a drill no longer restores data that it moved away
 #   stopped       exit 0 if k3s does not run
 #   copy          makes a backup copy of the database and the snapshots
-#   reset [FILE]  runs k3s server --cluster-reset, from a snapshot if FILE is given; waits for the log line that confirms it
+#   stage TEXT... writes the settings with which the next reset, aside or join starts k3s: a script, the configuration, its drop-ins
+#   reset [FILE]  runs the staged reset, for which it unpacks the snapshot FILE if that is a .zip; if the reset fails, restores the copy
 #   start         starts k3s and waits until etcd serves requests
 #   aside         moves the database aside; refused on the server that was reset
-#   join ADDRESS  starts k3s, joins the server at that address, and waits until this member is a voter
+#   join          starts k3s with the staged settings, and waits until this member is a voter
 #   clear         deletes the recovery's files except its copies; a drill's recovery also deletes the copies of earlier drills
-#   drop          cancels the recovery before a reset: the server runs as before, with the data that a drill moved away restored
-#   snapshot      saves a snapshot for a drill and deletes those of earlier drills
-#   saved         prints the path of that snapshot; exit 1 if it is too old for a drill. Changes nothing
+#   drop          cancels the recovery: the server runs as before, with the data that a drill moved away restored; exit 5 if it was reset
+#   snapshot DIR COMMAND...   saves a snapshot for a drill into DIR, and deletes those of earlier drills
+#   saved DIR     prints the path of that snapshot; exit 1 if it is too old for a drill. Changes nothing
+#   read FILE N   prints block N of a snapshot, 64 KiB in base64; changes nothing
 #
 # Prints what was done or seen.
 set -eu
@@ -36,15 +38,22 @@ reservation=$home/recovery
 reset_began=$home/recovery-reset
 # Exists on a server that was stopped before the recovery, and not by a drill.
 was_stopped=$home/recovery-stopped
-settings=/run/systemd/system/k3s.service.d/muster-recovery.conf
+# Exists if K3s ran normally after a reset had begun. Clients may have written to it, so the recovery cannot be cancelled.
+final=$home/recovery-final
+launch=$home/launch
+passing=/run/systemd/system
+lasting=/etc/systemd/system
+drop_in=zz-muster-recovery.conf
+# The drop-in of a recovery that an earlier version has begun.
+earlier_drop_in=$passing/k3s.service.d/muster-recovery.conf
 # Where a drill's lost-disk.sh moves the data, and the files with which its k3s-server.sh keeps k3s stopped.
 away=$data/server/db/muster-away
+no_data=$lasting/k3s.service.d/muster-no-data.conf
 held=/run/muster-hold-k3s
 taken_down=/run/muster-down-k3s
 held_settings=/run/systemd/system/k3s.service.d/muster-hold.conf
 snapshots=$data/server/db/snapshots
 drill_snapshot=muster-drill
-config=/run/muster-recovery/config.yaml
 
 fail() {
     echo "$node: $*" >&2
@@ -88,7 +97,7 @@ serves() {
 }
 
 log_excerpt() {
-    journalctl --unit=k3s --lines=3 --output=cat --no-pager 2>/dev/null | cut -c 1-200 | tr '\n' ' '
+    journalctl _SYSTEMD_UNIT=k3s.service --lines=2 --output=cat --no-pager 2>/dev/null | cut -c 1-200 | tr '\n' ' '
 }
 
 require_reserved() {
@@ -112,75 +121,12 @@ stopped_by_others() {
 }
 
 newest_saved() {
-    find "$snapshots" -name "$drill_snapshot-*" -type f -printf '%T@ %p\n' 2>/dev/null | sort -rn | head -n 1 | cut -d ' ' -f 2-
+    find "$argument/" -name "$drill_snapshot-*" -type f -printf '%T@ %p\n' 2>/dev/null | sort -rn | head -n 1 | cut -d ' ' -f 2-
 }
 
 require_down() {
     main_process
     [ -z "$pid" ] || fail "k3s runs (process $pid): nothing is done while another member runs; systemctl stop k3s there"
-}
-
-drop_settings() {
-    [ -e "$settings" ] || return 0
-    rm -f "$settings"
-    rmdir "${settings%/*}" 2>/dev/null || :
-    rm -rf "${config%/*}"
-    systemctl daemon-reload
-}
-
-# Prints the server's command as a unit file needs it. systemctl shows the arguments without their quotes; D-Bus returns them quoted. systemd
-# expands variables in the command when the unit starts, and a percent sign must be doubled.
-own_command() {
-    busctl get-property org.freedesktop.systemd1 /org/freedesktop/systemd1/unit/k3s_2eservice org.freedesktop.systemd1.Service ExecStart |
-        sed -n 's/^a([a-z]*) 1 "\([^"\\]\|\\.\)*" [0-9]* \(".*"\) \(true\|false\)\( [0-9]*\)*$/\2/p' | sed 's/%/%%/g'
-}
-
-# run_with SETTINGS WORD...: starts the server's own command with additional arguments: flags override its configuration file.
-run_with() {
-    extra=$1
-    shift
-    command=$(own_command)
-    [ -n "$command" ] || fail "cannot read ExecStart of the k3s unit"
-    for each; do
-        [ "$(printf '%s\n' "$each" | wc -l)" = 1 ] || fail "k3s takes no argument of several lines: $each"
-        command="$command \"$(printf '%s\n' "$each" | sed 's/[\\"]/\\&/g; s/%/%%/g; s/\$/$$/g')\""
-    done
-    mkdir -p "${settings%/*}"
-    printf '[Service]\nType=exec\nExecStart=\nExecStart=%s\n%s' "$command" "$extra" >"$settings"
-    systemctl daemon-reload
-    systemctl reset-failed k3s 2>/dev/null || :
-    systemctl start k3s || fail "k3s does not start: $(log_excerpt)"
-}
-
-# K3s refuses a reset if its configuration names a server to join. This makes a copy of the configuration without that line.
-config_without_server() {
-    rm -rf "${config%/*}"
-    mkdir -p "$config.d"
-    chmod 700 "${config%/*}"
-    for each in /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml; do
-        [ -f "$each" ] || continue
-        target=$config
-        [ "$each" = /etc/rancher/k3s/config.yaml ] || target=$config.d/${each##*/}
-        grep -v "^[\"']\{0,1\}server[\"']\{0,1\} *:" "$each" >"$target" || :
-    done
-    chmod -R go= "${config%/*}"
-}
-
-await_reset() {
-    give_up=$(($(uptime_seconds) + 180))
-    while main_process && [ -n "$pid" ]; do
-        [ "$(uptime_seconds)" -lt "$give_up" ] || fail "the reset has not finished after 180 s: $(log_excerpt)"
-        sleep 0.3
-    done
-    closing=$(journalctl --unit=k3s --after-cursor="$(cat "$reset_began")" --output=cat --no-pager |
-        grep -o 'Managed etcd cluster membership has been reset.*' | tail -n 1 | cut -c 1-80 || :)
-    drop_settings
-    if [ -z "$closing" ]; then
-        response=$(log_excerpt)
-        [ -e "$flag" ] || rm -f "$reset_began"
-        fail "K3s did not log that the reset succeeded: $response"
-    fi
-    echo "$node: \"$closing…\""
 }
 
 case $verb in
@@ -192,7 +138,7 @@ case $verb in
         [ ! -e "$flag" ] || print_fact flag yes
         [ ! -e "$reset_began" ] || print_fact reset yes
         print_fact taken "$(cat "$reservation" 2>/dev/null || :)"
-        print_fact database "$(bytes "$database")"
+        print_fact database "$(bytes "$database/")"
         print_fact snapshots "$(bytes "$data/server/db/snapshots")"
         print_fact room "$(df --output=avail -B1 "$data/server" 2>/dev/null | tail -n 1 | tr -d ' ')"
         command -v curl >/dev/null || print_fact nocurl yes
@@ -233,6 +179,9 @@ case $verb in
         # A suspended k3s (SIGSTOP) would not handle the stop signal.
         main_process
         [ -z "$pid" ] || kill -CONT "$pid" 2>/dev/null || :
+        # With --log, the server is a child of the main process, and may outlive it.
+        forked=$(cat "/proc/${pid:-none}"/task/*/children 2>/dev/null || :)
+        program=$(readlink "/proc/${pid:-none}/exe" || :)
         systemctl stop --no-block k3s
         # Without a quorum, the shutdown may hang. Killing k3s is safe then: acknowledged writes are on its disk.
         kill_at=$(($(uptime_seconds) + 20))
@@ -243,6 +192,13 @@ case $verb in
             [ "$(uptime_seconds)" -lt "$kill_at" ] || [ -z "$pid" ] || kill -KILL "$pid" 2>/dev/null || :
             sleep 0.2
         done
+        for child in $forked; do
+            while [ -n "$program" ] && [ "$(readlink "/proc/$child/exe" || :)" = "$program" ]; do
+                [ "$(uptime_seconds)" -lt "$give_up" ] || fail "k3s has not ended, though it was killed"
+                [ "$(uptime_seconds)" -lt "$kill_at" ] || kill -KILL "$child" 2>/dev/null || :
+                sleep 0.2
+            done
+        done
         release_hold
         echo "$node: k3s does not run"
         ;;
@@ -252,46 +208,52 @@ case $verb in
     copy)
         require_reserved
         require_down
-        if [ ! -d "$copy" ]; then
-            needed=$(($(bytes "$database" | grep . || echo 0) + $(bytes "$snapshots" | grep . || echo 0)))
-            room=$(df --output=avail -B1 "$data/server/db" | tail -n 1 | tr -d ' ')
-            [ $((needed + (64 << 20))) -le "$room" ] ||
-                fail "the copy takes $((needed >> 20)) MiB, and $data/server/db has $((room >> 20)) MiB free: free disk space there"
-            rm -rf "$copy.part"
-            mkdir -m 700 "$copy.part"
-            [ ! -d "$database" ] || cp -a "$database" "$copy.part/etcd"
-            [ ! -d "$snapshots" ] || cp -a "$snapshots" "$copy.part/snapshots"
-            sync -f "$copy.part"
-            mv "$copy.part" "$copy"
-            sync "$data/server/db"
-        fi
+        mkdir -p "$data/server/db"
+        [ -d "$copy" ] || make_copy
         echo "$node: $(bytes "$copy") bytes, in $copy"
+        ;;
+    stage)
+        require_reserved
+        shift 4
+        stage "$@"
         ;;
     reset)
         require_reserved
-        main_process
-        if [ -s "$reset_began" ] && { [ -e "$flag" ] || { [ -e "$settings" ] && [ -n "$pid" ]; }; }; then
-            # This recovery's reset is running or done.
+        if [ -e "$reset_began" ] && only_resets; then
             await_reset
-            exit 0
+            reset_succeeded || undo_reset
+        elif [ -e "$reset_began" ] && [ ! -e "$flag" ]; then
+            : >"$final"
+            sync "$final" "$home"
         fi
-        # A step that was interrupted before it had started K3s leaves its settings.
-        drop_settings
-        require_down
-        [ ! -e "$flag" ] || fail "was reset before ($flag): K3s refuses a second time; systemctl start k3s"
-        [ -d "$copy" ] || fail "there is no copy of its data, so that it is not reset"
-        [ -z "$argument" ] || [ -f "$argument" ] || fail "there is no snapshot $argument"
-        journalctl --unit=k3s --lines=0 --show-cursor --no-pager | sed -n 's/^-- cursor: //p' >"$reset_began"
-        sync "$reset_began" "$home"
-        config_without_server
-        run_with "Restart=no
-Environment=K3S_CONFIG_FILE=$config
-" --cluster-reset ${argument:+"--cluster-reset-restore-path=$argument"}
-        await_reset
+        if [ ! -e "$reset_began" ] || { ! only_resets && [ ! -e "$flag" ]; }; then
+            require_down
+            [ ! -e "$flag" ] || fail "was reset before ($flag): K3s refuses a second time; systemctl start k3s"
+            [ -d "$copy" ] || fail "there is no copy of its data, so that it is not reset"
+            [ -z "$argument" ] || [ -f "$argument" ] || fail "there is no snapshot $argument"
+            ! database_changed_since "$copy" || make_copy
+            # K3s compresses a snapshot into a .zip with one file, which gzip can read. Some versions cannot restore it themselves.
+            case $argument in *.zip) gzip -dc <"$argument" >"$copy/unpacked-snapshot" || fail "cannot unpack $argument" ;; esac
+            use_launch "$passing" Restart=no StandardOutput=journal StandardError=journal
+            journalctl --unit=k3s --lines=0 --show-cursor --no-pager | sed -n 's/^-- cursor: //p' >"$reset_began"
+            sync "$reset_began" "$home"
+            systemctl reset-failed k3s 2>/dev/null || :
+            started=yes
+            systemctl start k3s || started=
+            await_reset
+            if [ -z "$started" ] || ! reset_succeeded; then
+                response=$(log_excerpt)
+                undo_reset
+                fail "the reset did not succeed$hung: $response"
+            fi
+        fi
+        drop_launch
+        rm -f "$copy/unpacked-snapshot"
+        echo "$node: was reset, and is the only member"
         ;;
     start)
         require_reserved
-        drop_settings
+        drop_launch
         main_process
         if [ -z "$pid" ]; then
             systemctl reset-failed k3s 2>/dev/null || :
@@ -311,6 +273,7 @@ Environment=K3S_CONFIG_FILE=$config
         require_reserved
         require_down
         [ ! -e "$reset_began" ] || fail "is the server that was reset: its data is never moved"
+        use_launch_to_join
         if [ -e "$away/etcd" ]; then
             # From here on the data belongs to the recovery: the drill's own recovery script finds nothing to restore.
             [ ! -e "$database" ] || fail "has new data in $database beside those that a drill moved to $away/etcd: somebody started k3s meanwhile"
@@ -321,6 +284,7 @@ Environment=K3S_CONFIG_FILE=$config
             rm -f "$flag"
             sync "$data/server/db"
         fi
+        remove_drop_ins "$no_data"
         if [ -e "$database-muster-$id" ]; then
             echo "$node: its database was moved to $database-muster-$id"
         else
@@ -331,23 +295,26 @@ Environment=K3S_CONFIG_FILE=$config
         require_reserved
         [ ! -e "$reset_began" ] || fail "is the server that was reset: it cannot join another server"
         main_process
-        [ -n "$pid" ] || run_with '' --server "https://$argument:6443"
+        if [ -z "$pid" ]; then
+            use_launch_to_join
+            systemctl reset-failed k3s 2>/dev/null || :
+            systemctl start k3s || fail "k3s does not start: $(log_excerpt)"
+        fi
         # K3s removes a learner that makes no progress for five minutes (k3s-io/k3s, pkg/etcd).
         give_up=$(($(uptime_seconds) + 280))
         until status=$(etcd_request maintenance/status '{}') && [ -n "$(field leader "$status")" ] && [ "$(field leader "$status")" != 0 ] &&
             [ "$(field isLearner "$status")" != true ]; do
-            main_process
-                [ "$(uptime_seconds)" -lt "$give_up" ] || fail "no voter after 280 s: $(log_excerpt)"
+            [ "$(uptime_seconds)" -lt "$give_up" ] || fail "no voter after 280 s: $(log_excerpt)"
             sleep 0.3
         done
         # The running process already knows which server to join. From its next start on it has data and does not need the setting.
-        drop_settings
+        drop_launch
         echo "$node: is a voter, in term $(field raftTerm "$status")"
         ;;
     clear)
         [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || exit 0
-        drop_settings
-        rm -f "$reset_began" "$reservation" "$was_stopped"
+        drop_launch
+        rm -f "$reset_began" "$final" "$reservation" "$was_stopped"
         for each in "$data"/server/db/muster-recovery-drill-* "$database"-muster-drill-*; do
             case $id:$each in
                 drill-*:*"-$id") ;;
@@ -358,13 +325,19 @@ Environment=K3S_CONFIG_FILE=$config
         ;;
     drop)
         [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || exit 0
-        [ ! -e "$reset_began" ] || fail "was reset: the recovery cannot be cancelled"
+        if [ -e "$reset_began" ] && only_resets; then
+            await_reset
+            reset_succeeded || undo_reset
+        fi
+        [ ! -e "$reset_began" ] || { echo "$node: was reset" >&2 && exit 5; }
+        drop_launch
         main_process
         if [ -z "$pid" ] && [ -e "$away/etcd" ] && [ ! -e "$database" ]; then
             mv "$away/etcd" "$database"
             rmdir "$away"
             sync "$data/server/db"
         fi
+        [ -e "$away/etcd" ] || remove_drop_ins "$no_data"
         if [ -e "$was_stopped" ]; then
             echo "$node: stays stopped, as it was"
         else
@@ -377,18 +350,27 @@ Environment=K3S_CONFIG_FILE=$config
         sync "$home"
         ;;
     snapshot)
-        find "$snapshots" -name "$drill_snapshot-*" -type f -delete 2>/dev/null || :
-        response=$(k3s etcd-snapshot save --name "$drill_snapshot" 2>&1) || fail "cannot save a snapshot: $(printf '%s\n' "$response" | tail -n 1 | cut -c 1-200)"
+        find "$argument/" -name "$drill_snapshot-*" -type f -delete 2>/dev/null || :
+        shift 5
+        response=$("$@" --name "$drill_snapshot" --etcd-s3=false --etcd-snapshot-compress=false 2>&1) ||
+            fail "cannot save a snapshot: $(printf '%s\n' "$response" | tail -n 1 | cut -c 1-200)"
         file=$(newest_saved)
-        [ -n "$file" ] || fail "a snapshot was saved, and none is in $snapshots"
+        [ -n "$file" ] || fail "a snapshot was saved, and none is in $argument"
         echo "$node: saved $file, $(bytes "$file") bytes"
         ;;
     saved)
         file=$(newest_saved)
-        [ -n "$file" ] || fail "no drill has saved a snapshot in $snapshots"
+        [ -n "$file" ] || fail "no drill has saved a snapshot in $argument"
         age=$(($(date +%s) - $(stat -c %Y "$file")))
         [ "$age" -lt 900 ] || fail "the snapshot $file is $((age / 60)) min old: a drill restores only snapshots of the last 15 min"
         echo "$file"
+        ;;
+    read)
+        [ -f "$argument" ] || fail "there is no snapshot $argument"
+        case $argument in
+            *.zip) gzip -dc <"$argument" | tail -c "+$(($6 * 65536 + 1))" | head -c 65536 ;;
+            *) dd "if=$argument" bs=64K "skip=$6" count=1 2>/dev/null ;;
+        esac | base64
         ;;
     *)
         echo "unknown verb: $verb" >&2

@@ -77,7 +77,7 @@ case $verb in
         ! mountpoint -q "$database/etcd" 2>/dev/null || say mounted yes
         [ -s "$2" ] || say no-token-file yes
         [ -w /etc/systemd/system ] || say read-only-units yes
-        for program in curl gzip base64 find journalctl; do
+        for program in curl gzip base64 find journalctl ip; do
             command -v "$program" >/dev/null || printf 'lacks %s\n' "$program"
         done
         say end yes

@@ -4,6 +4,7 @@
 #
 #   sh containers.sh kill NODE    sends SIGKILL to all container processes
 #   sh containers.sh ended NODE   exit 0 if no container process is left
+#   sh containers.sh cut-off NODE PORT ADDRESS   exit 0 if a pod cannot connect to that port of another node
 #
 # Prints what was done or seen.
 set -eu
@@ -59,6 +60,22 @@ case $verb in
             exit 1
         fi
         echo "$node: no container runs"
+        ;;
+    cut-off)
+        # A network plugin that routes with eBPF, such as Cilium, may take the packets of pods past the packet filter.
+        for shim in $(shims); do
+            for process in $(parents | sed -n "s/^\([0-9]*\) $shim\$/\1/p"); do
+                network=$(readlink "/proc/$process/ns/net") || continue
+                [ "$network" != "$(readlink /proc/$$/ns/net)" ] || continue
+                if nsenter "--net=/proc/$process/ns/net" timeout 0.5 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$4" "$3" 2>/dev/null; then
+                    echo "$node: a pod can still connect to $4 on port $3"
+                    exit 1
+                fi
+                echo "$node: a pod gets no connection to $4 on port $3"
+                exit 0
+            done
+        done
+        echo "$node: no pod has a network of its own"
         ;;
     *)
         echo "unknown verb: $verb" >&2

@@ -2,13 +2,14 @@
 # Deletes the etcd data of one K3s server, and replaces its member by an empty one. Runs on that server's node and calls the other members by
 # gRPC at their client addresses. Needs a quorum of them, and no running Muster.
 #
+#   sh k3s-member.sh direct NODE ADDRESS DATA VARIABLE=VALUE...   adds variables to k3s's environment until rejoin-and-clean: where to join, and how
 #   sh k3s-member.sh lose NODE ADDRESS DATA PEER...               kills k3s (SIGKILL), prevents restarts, and moves the database aside
 #   sh k3s-member.sh lost NODE ADDRESS DATA PEER...               exit 0 if the member is gone: no process and no data, or another member id runs
 #   sh k3s-member.sh replace NODE ADDRESS DATA PEER...            removes the lost member; starts k3s, which joins as a learner and is promoted by K3s
 #   sh k3s-member.sh rejoin-and-clean NODE ADDRESS DATA PEER...   completes an unfinished replace, then deletes the lost data
 #   sh k3s-member.sh is-voter NODE ADDRESS DATA PEER...           exit 0 if k3s runs, may restart, is a voter, and no lost data is left
 #
-# DATA is K3s's data directory, PEER the address of another member. Without data, K3s joins the server that its configuration names
+# DATA is K3s's data directory, PEER the address of another member. Without data, K3s joins the server that its settings name
 # (docs.k3s.io, k3s server --server). replace and rejoin-and-clean are idempotent; only one of them runs at a time. Prints what was done or seen.
 set -eu
 export LC_ALL=C
@@ -19,6 +20,9 @@ peers=$*
 certificates=$data/server/tls/etcd
 database=$data/server/db/etcd
 lost=$data/server/db/muster-lost
+# Both survive a reboot, after which the first server would otherwise start an empty cluster.
+variables=/var/lib/muster/join.env
+drop_in=/etc/systemd/system/k3s.service.d/zz-muster-join.conf
 # K3s checks learners for promotion every 15 s (k3s-io/k3s, pkg/etcd).
 patience_seconds=50
 . "$scripts/grpc.sh"
@@ -118,6 +122,15 @@ lock_data() {
 }
 
 case $verb in
+    direct)
+        mkdir -p "${variables%/*}" "${drop_in%/*}"
+        for each; do
+            printf '%s="%s"\n' "${each%%=*}" "$(printf '%s\n' "${each#*=}" | sed 's/[\\"`$]/\\&/g')"
+        done >"$variables"
+        printf '[Service]\nEnvironmentFile=-%s\n' "$variables" >"$drop_in"
+        sync "$variables" "${variables%/*}" "$drop_in" "${drop_in%/*}" /etc/systemd/system
+        systemctl daemon-reload
+        ;;
     lose)
         id=$(own_id)
         if [ -z "$id" ] || [ -e "$lost" ]; then
@@ -158,10 +171,16 @@ case $verb in
         else
             server start 8>&-
         fi
-        rm -rf "$lost"
+        if [ -e "$drop_in" ]; then
+            rm -f "$drop_in"
+            rmdir "${drop_in%/*}" 2>/dev/null || :
+            systemctl daemon-reload || :
+        fi
+        rm -rf "$variables" "$lost"
         ;;
     is-voter)
         [ ! -e "$lost" ] || { echo "$node: its lost data is still there, in $lost" && exit 1; }
+        [ ! -e "$drop_in" ] || { echo "$node: k3s still has the drop-in $drop_in" && exit 1; }
         ! server stopped || exit 0
         response=$(server runs) || { echo "$response" && exit 1; }
         read_member || { echo "$node: no other member lists the members: $response" && exit 1; }

@@ -33,8 +33,8 @@ defragment_peer() {
         "https://$1:2379/etcdserverpb.Maintenance/Defragment" | tr -d '\r' | grep -i '^grpc-status\|^curl' || :)
     case $response in
         *'rpc-status: 0') ;;
-        # A member that is down defragments its database when it starts: K3s does that at every start (k3s-io/k3s, pkg/etcd).
-        'curl: (7)'*) echo "$name: the member at $1 is down" ;;
+        # K3s defragments a member's database when it starts; some versions only one above 100 MB (k3s-io/k3s, pkg/etcd).
+        'curl: (7)'*) echo "$name: the member at $1 is down, and was not defragmented" ;;
         *) echo "$name: the member at $1 was not defragmented: ${response:-no answer}" >&2 && exit 1 ;;
     esac
 }

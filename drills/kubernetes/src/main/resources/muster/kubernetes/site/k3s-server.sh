@@ -5,7 +5,8 @@
 #   sh k3s-server.sh VERB NODE ADDRESS UNIT PORT HEALTH
 #
 # UNIT is the systemd unit, PORT etcd's client port at ADDRESS, HEALTH the address of etcd's HTTP health endpoint, as HOST/PORT. etcd-process.sh, in
-# the same directory, has the verbs, except these:
+# the same directory, has the verbs, except those below. For a K3s server without etcd, PORT and HEALTH are those of its API server;
+# for an agent, those of its kubelet.
 #
 #   start       allows restarts, starts the server if it does not run, and waits until etcd accepts connections. Does not start a server that
 #               somebody else stopped
@@ -25,6 +26,9 @@ set -eu
 export LC_ALL=C
 verb=$1 name=$2 address=$3 service=$4 port=$5 health=$6
 at=$address:$port unit=" of $4"
+listener=etcd
+[ "$service" != k3s ] || [ "$health" = 127.0.0.1/2381 ] || listener='the API server'
+[ "$service" != k3s-agent ] || listener='the kubelet'
 . "$(dirname "$0")/etcd-process.sh"
 . "$(dirname "$0")/unit-hold.sh"
 hold=/run/muster-hold-$service
@@ -103,14 +107,14 @@ start() {
     until_then=$(($(uptime_seconds) + 50))
     until response=$(connect); do
         if [ "$(uptime_seconds)" -ge "$until_then" ]; then
-            echo "$name: $service was started, but etcd does not accept connections on $at: ${response:-no answer}; $(log_excerpt)" >&2
+            echo "$name: $service was started, but $listener does not accept connections on $at: ${response:-no answer}; $(log_excerpt)" >&2
             exit 1
         fi
         sleep 0.1
     done
     find_process
     forget_down
-    echo "$name: $service runs${pid:+, process $pid,} and etcd accepts connections on $at"
+    echo "$name: $service runs${pid:+, process $pid,} and $listener accepts connections on $at"
 }
 
 # One open port is enough: the API server may use another port.
@@ -204,7 +208,7 @@ case $verb in
         require_running
         response=$(connect) || { echo "$name: $service runs, but $at does not accept connections: $response" && exit 1; }
         forget_down
-        echo "$name: up for $(uptime_seconds) s, process $pid$unit runs, etcd accepts connections on $at"
+        echo "$name: up for $(uptime_seconds) s, process $pid$unit runs, $listener accepts connections on $at"
         ;;
     stopped)
         stopped_by_others

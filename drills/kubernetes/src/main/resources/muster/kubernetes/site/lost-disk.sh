@@ -22,6 +22,8 @@ verb=$1 node=$2 address=$3 data=$4
 database=$data/server/db/etcd
 away=$data/server/db/muster-away
 reservation=/var/lib/muster/recovery
+# Keeps k3s stopped after a reboot too: without data, the first server would start an empty cluster.
+no_data=/etc/systemd/system/k3s.service.d/muster-no-data.conf
 
 server() {
     sh "$scripts/k3s-server.sh" "$1" "$node" "$address" k3s 2379 127.0.0.1/2381
@@ -45,8 +47,11 @@ case $verb in
             echo "$node: has no etcd data, or they were moved away before: nothing was done to it" >&2
             exit 1
         fi
+        [ "$(systemctl show --property=MainPID --value k3s)" != 0 ] || { echo "$node: k3s does not run: nothing was done to it" >&2 && exit 1; }
         mkdir -p -m 700 "$away"
-        sync "$data/server/db"
+        mkdir -p "${no_data%/*}"
+        printf '[Unit]\nConditionPathExists=!%s\n' "$no_data" >"$no_data"
+        sync "$data/server/db" "$no_data" "${no_data%/*}" /etc/systemd/system
         server kill
         while ! server is-down >/dev/null; do sleep 0.05; done
         mv "$database" "$away/etcd"
@@ -71,11 +76,19 @@ case $verb in
             sync "$away" "$data/server/db"
         fi
         [ ! -d "$away" ] || rmdir "$away"
+        if [ -e "$no_data" ]; then
+            # After a reboot, only this record shows that it was Muster that kept the server stopped.
+            (: >/run/muster-down-k3s) 2>/dev/null || :
+            rm -f "$no_data"
+            rmdir "${no_data%/*}" 2>/dev/null || :
+            systemctl daemon-reload || :
+        fi
         server start
         ;;
     is-clean)
         ! is_reserved || exit 0
         [ ! -e "$away" ] || { echo "$node: its data is still away, in $away" && exit 1; }
+        [ ! -e "$no_data" ] || { echo "$node: k3s is held down by $no_data" && exit 1; }
         server runs
         ;;
     *)

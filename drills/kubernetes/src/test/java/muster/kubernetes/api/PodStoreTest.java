@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
@@ -34,7 +35,8 @@ final class PodStoreTest {
     @BeforeAll
     static void open() throws InterruptedException {
         cluster = new TestCluster(sockets);
-        store = new PodStore(new KubernetesStore(cluster.kubeconfig, cluster.servers, cluster.etcd(), cluster.members));
+        store = new PodStore(
+                new KubernetesStore(cluster.kubeconfig, cluster.servers, cluster.etcd(), cluster.members), Map.of());
     }
 
     @AfterAll

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;
+import muster.kubernetes.settings.RecordedServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,9 +97,28 @@ class QuorumRecoveryActionTest {
                 .hasMessageContaining("n3: copy fails");
 
         assertThat(nodes.gated).doesNotContain("reset n3");
-        assertThat(nodes.straight).containsSubsequence("drop n1", "drop n2", "drop n3");
+        assertThat(nodes.straight).containsSubsequence("drop n3", "drop n1", "drop n2");
         assertThat(rehearsal.left()).isEmpty();
         assertThat(unfinished()).isFalse();
+    }
+
+    @Test
+    void failingReset_isRolledBack() {
+        nodes.fails = "reset n3";
+        QuorumRecoveryAction rehearsal = rehearsal(false);
+        assertThatThrownBy(() -> perform(rehearsal)).satisfies(error(KubernetesError.RECOVERY_ROLLED_BACK));
+        assertThat(nodes.straight).endsWith("drop n3", "drop n1", "drop n2");
+        assertThat(rehearsal.left()).isEmpty();
+        assertThat(unfinished()).isFalse();
+    }
+
+    @Test
+    void survivorThatMayBeReset_keepsTheOthersStopped() {
+        nodes.fails = "reset n3";
+        nodes.failsToo = "drop n3";
+        assertThatThrownBy(() -> perform(rehearsal(false))).satisfies(error(KubernetesError.ROLLBACK_FAILED));
+        assertThat(nodes.straight).doesNotContain("drop n1", "drop n2");
+        assertThat(unfinished()).isTrue();
     }
 
     @Test
@@ -107,7 +128,7 @@ class QuorumRecoveryActionTest {
 
         assertThatThrownBy(() -> perform(rehearsal)).isInstanceOf(InterruptedException.class);
 
-        assertThat(nodes.straight).containsSubsequence("drop n1", "drop n2", "drop n3");
+        assertThat(nodes.straight).containsSubsequence("drop n3", "drop n1", "drop n2");
         assertThat(rehearsal.left()).isEmpty();
         assertThat(unfinished()).isFalse();
     }
@@ -170,7 +191,8 @@ class QuorumRecoveryActionTest {
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             EtcdRecovery recovery = new EtcdRecovery(nodes);
             assertThat(recovery.superseded(journal)).isTrue();
-            recovery.drop(journal);
+            assertThat(new RecoveryRollback(nodes, journal).run(Set.of(), _ -> {}))
+                    .isTrue();
         }
         assertThat(unfinished()).isFalse();
     }
@@ -178,9 +200,10 @@ class QuorumRecoveryActionTest {
     @Test
     void resetServer_doesNotCountAsReturnedQuorum() throws Exception {
         nodes.fails = "reset n3";
-        assertThatThrownBy(() -> perform(rehearsal(false))).isInstanceOf(ClusterException.class);
-        nodes.majority = true;
         nodes.resetBegan = true;
+        assertThatThrownBy(() -> perform(rehearsal(false))).isInstanceOf(ClusterException.class);
+        assertThat(nodes.straight).as("no old member starts").doesNotContain("drop n1", "drop n2");
+        nodes.majority = true;
 
         try (RecoveryJournal journal = RecoveryJournal.unfinished(root, "home").orElseThrow()) {
             assertThat(new EtcdRecovery(nodes).superseded(journal)).isFalse();
@@ -189,7 +212,8 @@ class QuorumRecoveryActionTest {
 
     @Test
     void restore_usesDrillSnapshotAndReportsDiscardedKeys() throws Exception {
-        nodes.startsAt = 700;
+        // Some versions of K3s raise the revision when they restore.
+        nodes.startsAt = 1_000_000_700;
 
         String output = perform(rehearsal(true));
 
@@ -265,6 +289,9 @@ class QuorumRecoveryActionTest {
         }
 
         private Shell.Result answer(ShellCommand command, List<String> log) throws InterruptedException {
+            if (RecordedServer.answers(command)) {
+                return RecordedServer.installed("-d", "/data").run(command, Duration.ZERO);
+            }
             String verb = command.words().get(0);
             String node = command.words().get(1);
             String what = verb + " " + node;
@@ -281,13 +308,14 @@ class QuorumRecoveryActionTest {
             if (what.equals(fails) || what.equals(failsToo)) {
                 return new Shell.Result(1, "", "%s: %s fails".formatted(node, verb));
             }
-            return new Shell.Result(0, reply(verb, node), "");
+            return new Shell.Result(resetBegan && what.equals("drop n3") ? 5 : 0, reply(verb, node), "");
         }
 
         private String reply(String verb, String node) {
             return switch (verb) {
                 case "survey" -> account(node);
                 case "keys" -> "650 L3JlZ2lzdHJ5L2Vhcmx5\n720 L3JlZ2lzdHJ5L2xhdGU=\n";
+                case "read" -> Base64.getEncoder().encodeToString(SnapshotFileTest.snapshot(700));
                 case "saved" -> "/data/snapshots/muster-drill-%s-1\n".formatted(node);
                 case "start" -> {
                     joined.add(node);

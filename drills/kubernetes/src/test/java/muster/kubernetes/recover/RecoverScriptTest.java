@@ -1,59 +1,162 @@
 package muster.kubernetes.recover;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import muster.engine.cluster.Shell;
 import muster.engine.cluster.TrapMachine;
 import muster.engine.command.ShellCommand;
+import muster.kubernetes.ShellOnlyAccess;
+import muster.kubernetes.error.KubernetesError;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Runs the steps of a recovery on a machine whose systemd starts a K3s that only records how it was started. */
 class RecoverScriptTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(30);
+    private static final String DATA = "/var/lib/k3s";
+    private static final RecoverableServer SERVER = new RecoverableServer("n1", "10.0.0.1", DATA);
 
-    /** The response of systemd 252 for a unit whose command has these arguments; the last two are variables. */
-    private static final String TOLD =
-            "a(sasbttttuii) 1 \"/usr/local/bin/k3s\" 6 \"/usr/local/bin/k3s\" \"server\" \"--node-label=team=data base\" \"say=\\\"100%\\\" it\\'s\" "
-                    + "\"$MORE\" \"${MORE}\" false 0 0 0 0 0 0 0";
-
-    /** Records the settings with which k3s is started. */
     private static final ShellCommand PREPARE = ShellCommand.script("""
-            mkdir -p /var/lib/muster
-            echo 7 >/var/lib/muster/recovery
-            kill -KILL "$(cat /run/main)"
-            printf '#!/bin/sh\\ncat /run/told\\n' >/run/bin/busctl
-            printf '%s\\n' "$1" >/run/told
+            set -eu
+            mkdir -p /var/lib/k3s/server/db/etcd/member/wal /etc/rancher/k3s
+            echo original >/var/lib/k3s/server/db/etcd/member/wal/0.wal
+            echo 'server: https://10.0.0.9:6443' >/etc/rancher/k3s/config.yaml
+            cat >/etc/systemd/system/k3s.service <<'END'
+            [Service]
+            ExecStart=/run/bin/k3s server -d /var/lib/k3s -s https://10.0.0.9:6443 "--node-label=say=\\"100%%\\" it's $$1"
+            END
+            cat >/run/bin/k3s <<'END'
+            #!/bin/sh
+            { printf '%s\\n' "$@" "url=${K3S_URL:-}"; cat "$K3S_CONFIG_FILE"; } >/run/started
+            for word; do case $word in --cluster-reset-restore-path=*) cat "${word#*=}" >/run/restored ;; esac; done
+            case $* in *cluster-reset*) ;; *) exit 0 ;; esac
+            echo changed >/var/lib/k3s/server/db/etcd/member/wal/0.wal
+            : >/var/lib/k3s/server/db/reset-flag
+            [ ! -e /run/fails ]
+            END
+            printf '#!/bin/sh\\n' >/run/bin/journalctl
             mv /run/bin/systemctl /run/bin/systemctl-below
             cat >/run/bin/systemctl <<'END'
             #!/bin/sh
-            case $1 in start) cat /run/systemd/system/k3s.service.d/*.conf >/run/started ;; esac
+            case $* in
+                'start k3s')
+                    K3S_URL=https://10.0.0.9:6443 $(cat /run/systemd/system/k3s.service.d/* /etc/systemd/system/k3s.service.d/* 2>/dev/null | sed -n 's/^ExecStart=//p')
+                    echo $? >/run/status
+                    ;;
+                *ExecMainCode*) echo 1 && exit ;;
+                *ExecMainStatus*) cat /run/status && exit ;;
+            esac
             exec systemctl-below "$@"
             END
             chmod 755 /run/bin/systemctl
-            """, TOLD);
+            """);
+
+    private final TrapMachine machine = new TrapMachine();
+    private final RecoveryScript script = new RecoveryScript((ShellOnlyAccess) _ -> machine.shell());
+
+    @BeforeEach
+    void stopAndCopy() throws InterruptedException {
+        assertThat(machine.shell().run(PREPARE, AMPLE).err()).isEmpty();
+        step("stop", "");
+        step("copy", "");
+    }
+
+    @AfterEach
+    void close() {
+        machine.close();
+    }
+
+    private void step(String verb, String word) throws InterruptedException {
+        var _ = script.step(new PlannedStep(SERVER, verb, word, AMPLE, ShellCommand.of("true")), "7");
+    }
+
+    private String output(ShellCommand command) throws InterruptedException {
+        Shell.Result result = machine.shell().run(command, AMPLE);
+        return result.out();
+    }
+
+    private String database() throws InterruptedException {
+        return output(ShellCommand.of("cat", DATA + "/server/db/etcd/member/wal/0.wal"));
+    }
+
+    private List<String> traces() throws InterruptedException {
+        return output(ShellCommand.script("find /run/systemd /etc/systemd /var/lib/muster -type f ! -name k3s.service"))
+                .lines()
+                .toList();
+    }
 
     @Test
-    void join_startsK3sWithItsArgumentsAndServerAddress() throws InterruptedException {
-        try (TrapMachine machine = new TrapMachine()) {
-            machine.shell().run(PREPARE, AMPLE);
-            machine.shell()
-                    .run(
-                            ShellCommand.resource(
-                                    EtcdRecovery.class,
-                                    "recover.sh",
-                                    "join",
-                                    "n1",
-                                    "/var/lib/k3s",
-                                    "7",
-                                    "it's \"$1\" 5%"),
-                            AMPLE);
-            assertThat(machine.shell()
-                            .run(ShellCommand.of("cat", "/run/started"), AMPLE)
-                            .out())
-                    .contains(
-                            "ExecStart=\n",
-                            "ExecStart=\"/usr/local/bin/k3s\" \"server\" \"--node-label=team=data base\" \"say=\\\"100%%\\\" it\\'s\" \"$MORE\" \"${MORE}\""
-                                    + " \"--server\" \"https://it's \\\"$$1\\\" 5%%:6443\"\n");
+    void reset_getsTheOwnFlagsButNoServerToJoin_andCannotBeDropped() throws InterruptedException {
+        step("reset", "");
+        assertThat(output(ShellCommand.of("cat", "/run/started")).lines())
+                .containsExactly(
+                        "server", "-d", DATA, "--node-label=say=\"100%\" it's $1", "--cluster-reset", "url=", "{}");
+        assertThat(script.drop(SERVER, "7")).isEmpty();
+        assertThat(database()).isEqualTo("changed\n");
+    }
+
+    @Test
+    void resetThatFailsHalfWay_isUndone() throws InterruptedException {
+        output(ShellCommand.of("touch", "/run/fails"));
+        assertThatThrownBy(() -> step("reset", "")).satisfies(error(KubernetesError.RECOVERY_FAILED));
+        assertThat(database()).isEqualTo("original\n");
+        assertThat(script.drop(SERVER, "7")).contains("n1: started again with its former data");
+        assertThat(script.survey(SERVER).resetFlag()).isFalse();
+        assertThat(traces()).isEmpty();
+    }
+
+    @Test
+    void failedReset_keepsWhatWasWrittenAfterTheCopy() throws InterruptedException {
+        output(ShellCommand.script(
+                "/bin/sleep 0.05; echo later >/var/lib/k3s/server/db/etcd/member/wal/0.wal; touch /run/fails"));
+        assertThatThrownBy(() -> step("reset", "")).satisfies(error(KubernetesError.RECOVERY_FAILED));
+        assertThat(database()).isEqualTo("later\n");
+    }
+
+    @Test
+    void serverThatRanAfterItsReset_isNeverRolledBack() throws InterruptedException {
+        step("reset", "");
+        output(ShellCommand.script("rm /var/lib/k3s/server/db/reset-flag; touch /run/fails"));
+        assertThat(script.drop(SERVER, "7")).isEmpty();
+        assertThatThrownBy(() -> step("reset", "")).satisfies(error(KubernetesError.RECOVERY_FAILED));
+        assertThat(script.drop(SERVER, "7")).isEmpty();
+    }
+
+    @Test
+    void compressedSnapshot_isUnpackedForTheRestore() throws InterruptedException, IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("snapshot"));
+            zip.write("the snapshot".getBytes(UTF_8));
         }
+        output(ShellCommand.script(
+                "echo \"$1\" | base64 -d >/var/lib/one.zip", Base64.getEncoder().encodeToString(bytes.toByteArray())));
+        step("reset", "/var/lib/one.zip");
+        assertThat(output(ShellCommand.of("cat", "/run/restored"))).isEqualTo("the snapshot");
+    }
+
+    @Test
+    void serverWithoutData_joinsAlsoAfterAReboot() throws InterruptedException {
+        step("aside", "https://10.0.0.3:6443");
+        assertThat(traces()).contains("/etc/systemd/system/k3s.service.d/zz-muster-recovery.conf");
+        assertThat(output(ShellCommand.of("stat", "-c", "%a", "/var/lib/muster/launch")))
+                .isEqualTo("700\n");
+        step("join", "https://10.0.0.3:6443");
+        assertThat(output(ShellCommand.of("cat", "/run/started")).lines())
+                .endsWith("--server", "https://10.0.0.3:6443", "--token-file", DATA + "/server/token", "url=", "{}")
+                .doesNotContain("-s");
+        assertThat(traces()).containsExactly("/var/lib/muster/recovery");
     }
 }

@@ -39,6 +39,12 @@ class HostileTextTest {
     private static final URI CLIENT = URI.create("https://127.0.0.1:2379");
     private static final Duration AMPLE = Duration.ofSeconds(30);
 
+    /** Writes a unit that takes the data directory from its environment, where every character can be escaped. */
+    private static final ShellCommand INSTALL = ShellCommand.script("""
+            printf 'DATA="%s"\\n' "$(printf '%s.' "$1" | sed 's/[\\\\"]/\\\\&/g')" | sed '$s/\\."$/"/' >/etc/k3s.env
+            printf '[Service]\\nEnvironmentFile=/etc/k3s.env\\nExecStart=/bin/k3s server -d ${DATA}\\n' >/etc/systemd/system/k3s.service
+            """);
+
     private static ServerSite.Identity identity(String text, Stream<String> nodes) {
         return new ServerSite.Identity("home " + text, "cluster " + text, nodes.toList());
     }
@@ -101,6 +107,8 @@ class HostileTextTest {
         private void recover(String text) throws InterruptedException {
             List<SiteServer> servers = servers(text);
             fill(servers, this::shell);
+            var _ = shell(servers.getFirst().node())
+                    .run(INSTALL.with(servers.getFirst().data()), AMPLE);
             RecoveryEntry.Started startEntry = new RecoveryEntry.Started(
                     "20261121T064905Z",
                     "home",

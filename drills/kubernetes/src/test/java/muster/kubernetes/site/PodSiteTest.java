@@ -116,9 +116,19 @@ class PodSiteTest {
     }
 
     @Test
+    void agent_isLostAlsoInAClusterWithOneServer() {
+        PodSite sole = site(List.of("n1"), FIRST, SECOND);
+        FaultScripts loss =
+                sole.scripts(new ResolvedFault.LoseNode(sole.members().getFirst()));
+        assertThat(loss.inject().text())
+                .containsSubsequence(
+                        "filter.sh inject n4 muster_node_alone all both drop any 6443 10250 n1=10.0.0.1",
+                        "server.sh kill n4 127.0.0.1 k3s-agent 10250 127.0.0.1/10250");
+        assertThat(loss.verifyInjected().text()).contains("containers.sh cut-off n4 6443 10.0.0.1");
+    }
+
+    @Test
     void unsafeNodeLoss_isRefusedWithReason() {
-        ResolvedFault first = new ResolvedFault.LoseNode(site.members().getFirst());
-        refused(site, first, error(KubernetesError.FAULT_NOT_POSSIBLE).containing("reason", "n4 has no etcd member"));
         ResolvedFault last = new ResolvedFault.LoseNode(site.members().getLast());
         refused(
                 site(List.of("n1"), FIRST, SECOND),

@@ -55,7 +55,8 @@ class QuorumLossFaultTest {
         assertThat(scripts.verifyRecovered().text()).endsWith("/lost-disk.sh is-clean n1 10.0.0.1 /data");
         assertThat(site.script(new ResolvedAction.Snapshot(site.members().getLast()))
                         .text())
-                .endsWith("/recover.sh snapshot n3 /data none");
+                .endsWith(
+                        "/recover.sh snapshot n3 /data none /data/server/db/snapshots /usr/local/bin/k3s etcd-snapshot save --data-dir /data");
     }
 
     @Test

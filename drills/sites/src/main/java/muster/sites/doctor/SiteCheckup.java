@@ -76,7 +76,12 @@ public final class SiteCheckup {
         }
         try {
             checkups.put(
-                    node.name(), NodeCheckup.of(node.name(), access.shell(node.name()), survey.data() + "/server/db"));
+                    node.name(),
+                    NodeCheckup.of(
+                            node.name(),
+                            access.shell(node.name()),
+                            survey.data() + "/server/db",
+                            survey.settings().layout().snapshots()));
         } catch (UserException e) {
             failures.put(node.name(), e.getMessage() + SiteSnapshot.NEXT + e.remedy());
         } catch (ClusterException e) {

@@ -36,11 +36,15 @@ public final class OpenRecovery {
         return find(context, name).flatMap(startEntry -> UnregisteredCluster.site(context, startEntry));
     }
 
-    /** Describes all incomplete recoveries, two lines for each. */
+    /** Describes all incomplete recoveries, each with the commands that end it. */
     public static Stream<String> describe(SiteContext context) {
         return all(context).stream()
-                .map(startEntry -> "NOT RECOVERED: %s is incomplete%nTo continue: %s"
-                        .formatted(describe(startEntry), command(startEntry)));
+                .map(startEntry ->
+                        "NOT RECOVERED: %s is incomplete%nTo continue: %s%nTo cancel it, if no server was reset: %s"
+                                .formatted(
+                                        describe(startEntry),
+                                        command(startEntry),
+                                        command(startEntry).with("--cancel")));
     }
 
     /** Describes the incomplete recovery of a site; empty if there is none. */

@@ -13,6 +13,7 @@ import muster.kubernetes.recover.EtcdRecovery;
 import muster.kubernetes.recover.MemberReport;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.recover.RecoveryEntry;
+import muster.kubernetes.recover.RecoveryPrecheck;
 import muster.kubernetes.recover.ServerDiscovery;
 import muster.kubernetes.recover.SurvivorSelection;
 import muster.sites.error.SiteError;
@@ -74,18 +75,19 @@ public final class QuorumRecoveryPlanner {
         MemberReport chosen = new SurvivorSelection(cluster.name(), reports)
                 .choose(choices.survivor(), Set.copyOf(choices.lost()), choices.snapshot() != null);
         found.requireEveryVoter();
+        List<RecoverableServer> servers = found.servers().stream()
+                .filter(server -> !choices.lost().contains(server.node()))
+                .toList();
+        if (choices.lost().contains(chosen.node())) {
+            throw UserException.usage(
+                    SiteError.SURVIVOR_IS_LOST.with(chosen.node()),
+                    "name another --survivor, or leave out that --lost");
+        }
+        String snapshot = RecoveryPrecheck.require(
+                access, servers, chosen.node(), Objects.requireNonNullElse(choices.snapshot(), ""));
         Instant now = Instant.now();
         return new RecoveryEntry.Started(
-                NAME.format(now),
-                cluster.name(),
-                now,
-                chosen.node(),
-                Objects.requireNonNullElse(choices.snapshot(), ""),
-                found.servers().stream()
-                        .filter(server -> !choices.lost().contains(server.node()))
-                        .toList(),
-                reports,
-                cluster.ssh(found));
+                NAME.format(now), cluster.name(), now, chosen.node(), snapshot, servers, reports, cluster.ssh(found));
     }
 
     /** The same servers may be recovered already under another name: as a site, or by the names of the servers. */

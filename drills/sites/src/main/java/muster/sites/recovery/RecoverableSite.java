@@ -66,10 +66,12 @@ public final class RecoverableSite extends RecoverableCluster {
                 throw new UserException(
                         SiteError.NO_SERVER_WITH_ETCD.with(cluster.name()), UnregisteredCluster.suggestion(List.of()));
             }
-            // Refuses servers that do not belong together. The voters are known.
-            new ServerDiscovery(access)
-                    .find(servers.stream().map(RecoverableServer::node).toList(), lost);
-            return new ServerDiscovery.DiscoveredCluster(servers, "", List.of(), List.of());
+            // Refuses servers that do not belong together. If no member lists the voters, the site's nodes are all that
+            // is known.
+            List<String> missing = new ServerDiscovery(access)
+                    .find(servers.stream().map(RecoverableServer::node).toList(), lost)
+                    .missing();
+            return new ServerDiscovery.DiscoveredCluster(servers, "", missing, List.of());
         }
     }
 
@@ -97,10 +99,10 @@ public final class RecoverableSite extends RecoverableCluster {
     }
 
     private static RecoverableServer server(KnownNode node, @Nullable NodeSurvey survey) {
-        return new RecoverableServer(
+        return RecoverableServer.of(
                 node.name(),
                 Objects.requireNonNullElse(
                         node.memberAddress(), Objects.requireNonNullElse(node.address(), node.name())),
-                survey == null ? NodeSurvey.USUAL_DATA : survey.data());
+                survey);
     }
 }

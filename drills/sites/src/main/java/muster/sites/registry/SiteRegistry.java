@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.json.FormatVersion;
 import muster.engine.json.Json;
+import muster.kubernetes.settings.ServerLayout;
 import muster.kubernetes.status.KnownNode;
 import muster.postgres.connection.ServerAddress;
 import muster.sites.error.SiteError;
@@ -147,6 +150,24 @@ public final class SiteRegistry {
                         .map("https://%s:2379"::formatted)
                         .toList()
                 : hosts.etcd().stream().map(PlainHosts.Server::url).toList();
+    }
+
+    /** Returns the last known settings of a site's K3s servers, by the runbooks' variable and then by server. */
+    public Map<String, Map<String, String>> k3sSettings(String name) {
+        Map<String, Map<String, String>> settings = new HashMap<>();
+        for (KnownNode node : nodes(name)) {
+            ServerLayout layout = node.layout();
+            if (layout != null) {
+                Map.of(
+                                "K3S_PROGRAM", layout.program(),
+                                "DATA_DIR", layout.data(),
+                                "SNAPSHOT_DIR", layout.snapshots(),
+                                "API_PORT", String.valueOf(layout.apiPort()))
+                        .forEach((variable, value) -> settings.computeIfAbsent(variable, _ -> new HashMap<>())
+                                .put(node.name(), value));
+            }
+        }
+        return settings;
     }
 
     /** Returns the last known nodes of a site; empty if there are none. */

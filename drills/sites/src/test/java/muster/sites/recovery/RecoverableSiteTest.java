@@ -57,6 +57,7 @@ class RecoverableSiteTest {
         }
     }
 
+    /** n3 has only the role etcd, and was stored by a version that took it for an agent. */
     private RecoverableSite site() throws Exception {
         Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), """
                 apiVersion: v1
@@ -73,7 +74,12 @@ class RecoverableSiteTest {
                         "home",
                         Stream.of("n1-a", "n2-b", "n3-c")
                                 .map(member -> new KnownNode(
-                                        member.substring(0, 2), "127.0.0.1", true, member, "127.0.0.1", null))
+                                        member.substring(0, 2),
+                                        "127.0.0.1",
+                                        !member.equals("n3-c"),
+                                        member,
+                                        "127.0.0.1",
+                                        null))
                                 .toList());
         return new RecoverableSite(
                 context, new K3sCluster("home", Kubeconfig.read(kubeconfig, null), null, false, true), Set.of());
@@ -95,6 +101,16 @@ class RecoverableSiteTest {
 
         assertThat(plan.survivor()).isEqualTo("n1");
         assertThat(plan.servers()).extracting(RecoverableServer::node).containsExactly("n1", "n2");
+    }
+
+    @Test
+    void voterThatIsNoKnownServer_isRefused() throws Exception {
+        facts.merge(
+                "n1", "voter https://10.0.0.4:2380 n4-d\nwal yes\nterm 4\nindex 90\nroom 1000000000\n", String::concat);
+        QuorumRecoveryPlanner planner =
+                new QuorumRecoveryPlanner(site(), access, new QuorumRecoveryPlanner.Choices(null, List.of(), null));
+        assertThatThrownBy(planner::plan)
+                .satisfies(error(KubernetesError.VOTER_UNKNOWN).with("voters", "n4-d (10.0.0.4)"));
     }
 
     @Test
