@@ -29,8 +29,7 @@ public final class ComparisonScreen {
         for (StoreComparison.Answer answer : comparison.answers()) {
             screen.append(style.strong(answer.question())).append('\n');
             for (String paragraph : answer.paragraphs()) {
-                screen.append(String.join("\n", Paragraph.wrap(paragraph, Paragraph.COLUMNS)))
-                        .append("\n\n");
+                screen.append(Paragraph.labelled("", 2, paragraph)).append("\n\n");
             }
         }
         screen.append(style.strong("Speed, and the time without an acknowledged write in each failure"))
@@ -47,7 +46,7 @@ public final class ComparisonScreen {
         if (missing > 0) {
             screen.append("  not measured   %s missing or undecided\n".formatted(Quantities.count(missing, "run")))
                     .append("  next           muster compare %s %s --run\n"
-                            .formatted(comparison.left(), comparison.right()));
+                            .formatted(Paragraph.line(comparison.left()), Paragraph.line(comparison.right())));
         }
         screen.append("  page           ").append(Paragraph.line(page)).append('\n');
         screen.append("  conclude in    ").append(Paragraph.line(markdown)).append('\n');
