@@ -77,6 +77,7 @@ stage_servers() {
         x86_64 | aarch64) ;;
         *) echo "PostgreSQL 16 to 18: there are no servers for $(uname -m)" >>"$untested" ;;
     esac
+    require verify "$installing" patroni || fail 1 "the stage servers lacks Patroni"
     java_tests servers 'servers & !contract' -T 2 -DforkCount=2
     require_reports "$home" servers servers
 }

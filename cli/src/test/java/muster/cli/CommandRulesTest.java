@@ -38,11 +38,17 @@ class CommandRulesTest {
         assertThat(callers(ShellCommand.class, "recorded")).containsExactly("FaultRecovery");
     }
 
-    /** These classes write configuration files and messages. */
+    /** These classes write configuration files, scripts for people, and messages. */
     @Test
     void quote_isCalledOnlyByListedClasses() {
         assertThat(callers(ShellCommand.class, "quote"))
-                .containsExactly("CompletionCommand", "LabSettings", "Suggestion", "ToolEnvironment");
+                .containsExactly(
+                        "CompletionCommand",
+                        "LabSettings",
+                        "PageSettings",
+                        "ServerLaunch",
+                        "Suggestion",
+                        "ToolEnvironment");
     }
 
     @Test

@@ -76,7 +76,7 @@ final class ConfigurationFiles {
     }
 
     private static String name(NodeTuple entry) {
-        return ServerFlags.longName(text(entry.getKeyNode()).replaceFirst("\\+$", ""));
+        return ServerOptions.longName(text(entry.getKeyNode()).replaceFirst("\\+$", ""));
     }
 
     /** K3s reads YAML 1.1, which has more words for true and false. */

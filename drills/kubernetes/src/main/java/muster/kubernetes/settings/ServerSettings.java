@@ -50,7 +50,7 @@ public final class ServerSettings {
     private final String program;
     private final String directory;
     private final String configuration;
-    private final ServerFlags flags;
+    private final ServerOptions flags;
     private final ConfigurationFiles files;
     private final Map<String, String> environment;
     private final List<String> problems;
@@ -59,7 +59,7 @@ public final class ServerSettings {
         ServiceUnit unit = new ServiceUnit(sources);
         List<String> command = unit.command();
         List<String> arguments = command.stream().skip(1).toList();
-        boolean direct = new ServerFlags(arguments).startServer();
+        boolean direct = new ServerOptions(arguments).startServer();
         if (command.isEmpty()) {
             sources.problem("systemd has no unit k3s");
         } else if (!direct) {
@@ -68,7 +68,7 @@ public final class ServerSettings {
         systemd = sources.systemd();
         program = direct ? command.getFirst() : ServerLayout.USUAL.program();
         // A shell's command usually still shows the data directory, which is enough for the status.
-        flags = new ServerFlags(direct ? arguments : SystemdSyntax.words(String.join(" ", arguments)));
+        flags = new ServerOptions(direct ? arguments : SystemdSyntax.words(String.join(" ", arguments)));
         environment = unit.environment();
         directory = unit.directory();
         String named = Stream.concat(

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The arguments of {@code k3s server}, grouped into flags. They may contain secrets. */
-final class ServerFlags {
+final class ServerOptions {
 
     private static final String SUBCOMMAND = "server";
 
@@ -18,7 +18,7 @@ final class ServerFlags {
 
     private final List<Flag> flags = new ArrayList<>();
 
-    ServerFlags(List<String> arguments) {
+    ServerOptions(List<String> arguments) {
         int subcommand = arguments.indexOf(SUBCOMMAND);
         int at = 0;
         while (at < arguments.size()) {
