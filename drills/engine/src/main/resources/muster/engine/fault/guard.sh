@@ -4,7 +4,7 @@
 # and deadlines from an earlier boot.
 #
 #   sh guard.sh FOLDER acquire TOKEN LEASE WHO      locks the node for LEASE centiseconds
-#   sh guard.sh FOLDER renew TOKEN LEASE            restarts the lease with LEASE centiseconds, if it has not expired
+#   sh guard.sh FOLDER renew TOKEN LEASE            restarts the lease with LEASE centiseconds, if it has not expired or only a reboot has ended it
 #   sh guard.sh FOLDER release TOKEN                releases the lock, if TOKEN holds it
 #   sh guard.sh FOLDER arm FAULT TOKEN WITHIN WHAT HEAL CLEAN TIMER
 #                                                   schedules automatic recovery on the node after WITHIN centiseconds
@@ -244,7 +244,8 @@ case $verb in
     renew)
         lock_lease
         require_not_halted
-        require_lease "$1"
+        # Nobody has locked the node since it rebooted. A drill that reboots the only node would otherwise lose its lock.
+        if ! lease_is_valid && [ "$holder" = "$1" ] && [ "$holder_boot" != "$boot" ]; then since=$now; else require_lease "$1"; fi
         put "$here/lock" "$1 $boot $since $((now + $2)) $who"
         ;;
     release)
