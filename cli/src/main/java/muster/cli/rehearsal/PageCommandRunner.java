@@ -52,7 +52,7 @@ public final class PageCommandRunner {
      *
      * @param command the command
      * @param roles the servers that have the roles of m1, m2, p1 and p2 on the page at this moment
-     * @return its exit code and output; exit code 124 if it was killed after 15 s, or after 6 minutes if it changes the cluster
+     * @return its exit code and output; exit code 124 if it was killed after 15 s, or after 6 minutes if it writes or verifies
      */
     public Shell.Result run(PageCommand command, Map<String, String> roles) throws InterruptedException {
         Map<String, String> servers = servers(command, roles);
@@ -64,7 +64,10 @@ public final class PageCommandRunner {
                 rename(setup + command.text(), servers));
         List<Shell.Result> results = new ArrayList<>();
         for (String node : nodes(command)) {
-            results.add(run(servers.getOrDefault(node, node), script, command.changes() ? CHANGE_DEADLINE : DEADLINE));
+            results.add(run(
+                    servers.getOrDefault(node, node),
+                    script,
+                    command.changes() || command.verifies() ? CHANGE_DEADLINE : DEADLINE));
         }
         return results.size() == 1
                 ? results.getFirst()

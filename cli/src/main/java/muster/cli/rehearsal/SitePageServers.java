@@ -23,6 +23,9 @@ public final class SitePageServers implements PageServers {
 
     private static final int SECONDS = 15;
 
+    /** A block of Verify waits up to three minutes for a server, and then says which one is missing. */
+    private static final int VERIFY_SECONDS = 240;
+
     /** As for ssh, which an operator would use. */
     private static final int UNREACHABLE = 255;
 
@@ -135,12 +138,13 @@ public final class SitePageServers implements PageServers {
         // The node was chosen by the role that the block names, so it is the value of that role's variable.
         String setup = ROLES.matcher(PageCommand.setup(page)).replaceAll("export $1=\"\\$(hostname)\"");
         String text = setup + command.text();
+        int seconds = command.verifies() ? VERIFY_SECONDS : SECONDS;
         try {
             return cluster.site()
                     .shell(node)
                     .run(
-                            ShellCommand.of("timeout", Integer.toString(SECONDS), "sh", "-c", text),
-                            Duration.ofSeconds(SECONDS + 5L));
+                            ShellCommand.of("timeout", Integer.toString(seconds), "sh", "-c", text),
+                            Duration.ofSeconds(seconds + 5L));
         } catch (ClusterException e) {
             // A fault can cut off access to its node. The operator sees the same.
             return new Shell.Result(UNREACHABLE, "", e.getMessage() + "\n");
