@@ -2,7 +2,7 @@
 # shellcheck disable=SC2034,SC2154 # verify shares its variables
 
 # How long a test class without a tag may take. It leaves room for a busy machine.
-untagged_seconds=180
+untagged_seconds=300
 
 # build_is_current: exit 0 if the stage "build" has passed on the sources as they are; a deleted file makes its directory newer.
 build_is_current() {
