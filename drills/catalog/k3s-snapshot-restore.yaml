@@ -32,8 +32,8 @@ runbook:
     - k3s-servers
     - do: Which snapshots exist?
       where: each
-      run: ls -l --time-style=full-iso "$DATA_DIR/server/db/snapshots"
-      shows: If `etcd-snapshot-dir` is set, they are there instead.
+      run: ls -l --time-style=full-iso "$SNAPSHOT_DIR"
+      shows: If `data-dir` or `etcd-snapshot-dir` is set, change `SNAPSHOT_DIR`.
     - do: Is the token there? The snapshot needs the token of the cluster that saved it.
       where: member
       run: ls -l "$DATA_DIR/server/token"

@@ -82,6 +82,17 @@ stage_servers() {
     require_reports "$home" servers servers
 }
 
+stage_hosts() {
+    if ! is_root; then
+        echo "runbooks on Debian hosts: containers with systemd need root" >>"$untested"
+    elif require verify "$installing" systemd-nspawn debootstrap; then
+        java_tests hosts hosts -Dtest="$(tagged hosts "$home")"
+        require_reports "$home" hosts hosts
+    else
+        fail 1 "the stage hosts lacks systemd-container or debootstrap"
+    fi
+}
+
 # The stage "drills" leaves the metrics of its runs here.
 metrics_are_current() { [ -n "$(find "$target/verify-metrics" -name '*.om' -newer "$target/verified" 2>/dev/null)" ] && build_is_current; }
 

@@ -9,6 +9,7 @@ contracts|quick|2|contract|contracts of stores and sites on real servers
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
 servers|full|12|servers|Java tests on real servers
+hosts|full|6|hosts|runbooks on Debian hosts under systemd
 install|full|3||first start of a clean copy; installing packages
 package|full|10||archive, .deb and clone on a Debian without Java
 users|full|2||secrets; what other users can reach of a lab

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Pastes the pages that promote, rewind or replace data, on Debian's PostgreSQL and etcd under systemd. PostgreSQL has only what a standby needs:
  * the user postgres has no password, the standby listens on localhost, and there is no slot.
  */
-@Tag("servers")
+@Tag("hosts")
 final class DebianPagesTest {
 
     private static final Map<String, String> PAIR = Map.of("db1", "db1", "db2", "db2");
