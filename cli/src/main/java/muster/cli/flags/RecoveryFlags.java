@@ -38,7 +38,7 @@ public final class RecoveryFlags {
                 throw notSelected(context);
             }
             return new UnregisteredCluster(
-                    context.sites(), hosts.servers(), Set.copyOf(lost), hosts.configuration(context));
+                    context.sites(), hosts.names(), Set.copyOf(lost), hosts.configuration(context));
         }
         if (hosts.given()) {
             throw UserException.usage(

@@ -3,6 +3,7 @@ package muster.cli.flags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import muster.cli.context.CliContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -25,6 +26,11 @@ final class SshHostFlags {
     /** Returns the servers; empty if none is selected. */
     List<String> servers() {
         return servers;
+    }
+
+    /** Returns the hosts one by one. picocli does not split the values, because one address of PostgreSQL may contain commas. */
+    List<String> names() {
+        return servers.stream().flatMap(value -> Stream.of(value.split(","))).toList();
     }
 
     /** True if a flag was given. */

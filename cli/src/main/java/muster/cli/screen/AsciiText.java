@@ -11,6 +11,7 @@ final class AsciiText {
     private static final Map<Character, String> SYMBOLS = Map.ofEntries(
             Map.entry('✓', "ok"),
             Map.entry('✗', "no"),
+            Map.entry('✕', "x"),
             Map.entry('…', "..."),
             Map.entry('±', "+-"),
             Map.entry('–', "-"),

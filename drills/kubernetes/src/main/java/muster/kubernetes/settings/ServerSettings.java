@@ -147,6 +147,11 @@ public final class ServerSettings {
                 port("supervisor-port").orElse(api));
     }
 
+    /** Returns whether this path names the data directory. A stored recovery may have it as it was typed, such as with a closing slash. */
+    public boolean hasDataIn(String path) {
+        return absolute("", path).equals(layout().data());
+    }
+
     /** Returns the URL of the server that this one joins if it has no data; empty if it would start a new cluster. */
     public Optional<String> joinAddress() {
         return value("server");

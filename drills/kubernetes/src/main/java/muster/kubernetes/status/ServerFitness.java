@@ -63,7 +63,7 @@ public record ServerFitness(String node, NodeSurvey survey) {
     /** Requires that the server's next start uses this data directory. */
     public void requireData(String data) {
         requireKnownSettings();
-        if (!data.equals(settings().layout().data())) {
+        if (!settings().hasDataIn(data)) {
             throw differs(data);
         }
     }
