@@ -16,7 +16,7 @@ concurrency:
 jobs:
   acceptance:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 300
     env:
       CHANNEL: ${{ inputs.channel || 'stable' }}
     steps:

@@ -40,8 +40,8 @@ drill() {
     else
         shorten "$tree/drills/catalog/$name.yaml" "$scratch"
     fi
-    within 180 succeeds plan "$scratch/$name.yaml" --site "$site" "$@"
-    muster run "$scratch/$name.yaml" --site "$site" --confirm "$site" "$@"
+    within 180 succeeds plan "$scratch/$name.yaml" ${on_site:+"$on_site"} "$@"
+    muster run "$scratch/$name.yaml" ${on_site:+"$on_site"} --confirm "$site" "$@"
     check "the drill $name loses nothing, has its effect, and is recovered" ran_soundly "$name"
     echo "$name: exit $code after $(($(date +%s) - began)) s"
     # One drill that fails must not refuse all others.
@@ -58,11 +58,11 @@ managed_drill() {
 }
 
 if [ "$kind" = lab ]; then
-    site=lab
+    site=lab on_site=''
     muster lab up --postgres 2 --clocks --disk-limit 512M
     check "the lab for the catalog comes up" ended 0
 else
-    site=drilled
+    site=drilled on_site=--site=drilled
     check "the cluster becomes a site" all 'within 120 succeeds site add "$site" --kubeconfig "$MUSTER_TEST_KUBECONFIG" \
         --context "${MUSTER_TEST_CONTEXT:-default}" --ssh "$MUSTER_TEST_SSH_CONFIG"' 'succeeds site allow "$site"'
     run ssh -n -F "$MUSTER_TEST_SSH_CONFIG" "${MUSTER_TEST_NODE:-n1}" k3s etcd-snapshot save
@@ -80,7 +80,7 @@ if [ "$failed" = 0 ]; then
             *) drill "$each" ;;
         esac
     done
-    check "the $kind is healthy after its drills" within 180 succeeds status --site "$site"
+    check "the $kind is healthy after its drills" within 180 succeeds status ${on_site:+"$on_site"}
 fi
 
 echo "launcher: $passed passed, $failed failed"

@@ -30,7 +30,7 @@ inside() {
         ip link set lo up
         pivot_root . media
         umount -l /media
-        exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin LANG=C.UTF-8 sh -ec "$3"' - "$scratch" "$1" "$2"
+        exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/root LANG=C.UTF-8 sh -ec "$3"' - "$scratch" "$1" "$2"
 }
 
 # as_user KIND COMMAND: runs the command there as an ordinary user, in a folder that this user cannot write.
@@ -70,7 +70,7 @@ if [ "$failed" = 0 ]; then
     inside archive 'sh -e /mnt/remove; find /usr/local -name "*muster*"'
     check "the printed command removes all of it" all 'ended 0' '! printed .'
 
-    inside deb 'dpkg -i /mnt/muster_*.deb; zcat /usr/share/man/man1/muster-lab-up.1.gz; ss -H -l -t | wc -l'
+    inside deb 'dpkg -i /mnt/muster_*.deb; zcat /usr/share/man/man1/muster-lab-up.1.gz; echo; ss -H -l -t | wc -l'
     check "the Debian package has manual pages, and starts no server" all 'ended 0' 'printed "postgres"' 'same "$(tail -n 1 "$scratch/out")" 0'
     works deb
 

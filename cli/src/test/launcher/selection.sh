@@ -3,12 +3,12 @@
 
 # Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text.
 stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
-build|quick|3||compile with Error Prone and NullAway; format
-unit|quick|3||Java tests without servers
+build|quick|6||compile with Error Prone and NullAway; format
+unit|quick|5||Java tests without servers
 contracts|quick|2|contract|contracts of stores and sites on real servers
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
-servers|full|12|servers|Java tests on real servers
+servers|full|15|servers|Java tests on real servers
 hosts|full|6|hosts|runbooks on Debian hosts under systemd
 install|full|3||first start of a clean copy; installing packages
 package|full|10||archive, .deb and clone on a Debian without Java
@@ -18,9 +18,9 @@ dashboards|full|1|drills|every panel on the metrics of the sample drills
 commands|full|3||commands on a lab that changes
 recovery|full|6||kill -9 at every step, signals, two runs at once
 cluster|cluster|30|cluster|tests on a K3s cluster
-installations|cluster|20|installation|recoveries and runbooks on both kinds of K3s setup
+installations|cluster|35|installation|recoveries and runbooks on both kinds of K3s setup
 lab-k3s|cluster|3||a lab with one K3s server
-catalog|full|30||every shipped drill once, with shortened times'
+catalog|full|35||every shipped drill once, with shortened times'
 
 # stage_field NAME minutes|text: prints that column of the stage.
 stage_field() {
@@ -60,8 +60,8 @@ usage: ./verify [--full | STAGE...] [--no-cluster] [--install | --no-install]
   --install     Install missing packages without asking.
   --no-install  Never install packages.
 
-./verify runs these stages (minutes on two cores); lint and unit run
-beside the stages that follow them:
+./verify runs these stages (about that many minutes on two cores); lint and
+unit run beside the stages that follow them:
 $(print_stages quick)
 
 ./verify --full adds:
