@@ -72,6 +72,11 @@ count_reports() {
     while read -r report; do
         tests=$(attribute tests <"$report")
         bad=$(($(attribute failures <"$report") + $(attribute errors <"$report") + $(attribute skipped <"$report")))
+        # The totals in a report leave out the tests of nested classes.
+        listed=$(grep -c '^  <testcase ' "$report")
+        if [ "$listed" -gt "$tests" ]; then
+            tests=$listed bad=$(grep -c -E '^    <(failure|error|skipped)[ />]' "$report")
+        fi
         passed=$((passed + tests - bad))
         [ "$bad" = 0 ] || fail "$bad" "$bad of $tests in ${report##*/TEST-}
 $(causes <"$report")"

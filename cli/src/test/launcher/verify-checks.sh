@@ -63,6 +63,11 @@ SUITE='time="1,200.5" tests="3" errors="0" skipped="0" failures="0"' verify unit
 check "a slow class without a tag fails" all 'ended 1' 'printed "PlainTest took 1200 s"'
 SUITE='time="1" tests="3" errors="0" skipped="1" failures="0"' verify unit
 check "a skipped test fails" all 'ended 1' 'last_line "3 passed, 1 failed"'
+SUITE='time="1" tests="0" errors="0" skipped="0" failures="0">
+  <testcase name="passes"/>
+  <testcase name="fails">
+    <failure message="no"/' verify unit
+check "a failure in a nested class counts" all 'ended 1' 'last_line "2 passed, 1 failed"'
 SUITE='' verify unit
 check "a class without a report fails" all 'ended 1' 'printed "PlainTest left no report"' '! printed "ServersTest left"'
 for name in cluster installations lab-k3s; do
