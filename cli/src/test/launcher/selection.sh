@@ -4,7 +4,7 @@
 # Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text.
 stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
 build|quick|9||compile with Error Prone and NullAway; format
-unit|quick|8||Java tests without servers
+unit|quick|9||Java tests without servers
 contracts|quick|3|contract|contracts of stores and sites on real servers
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
