@@ -20,6 +20,7 @@ login=" passfile=$runtime/pgpass"
 export PGPASSFILE="$runtime/pgpass"
 # How long to wait for responses from the other servers before their roles count as unknown.
 patience_seconds=10
+dns_seconds=60
 
 as_server() {
     "$@"
@@ -43,9 +44,15 @@ slot_of() {
 
 address=$(address_of "$name")
 
-# resolves OTHER: exit 0 if the cluster's DNS resolves the pod's name. A pod that does not exist is no primary.
+# resolves SERVER: exit 0 if the cluster's DNS resolves the pod's name.
 resolves() {
     getent ahostsv4 "$(address_of "$1")" >/dev/null
+}
+
+# is_absent OTHER: exit 0 if that pod does not exist, and so is no primary. A DNS that lacks this pod's own name too is out of reach, and
+# shows nothing.
+is_absent() {
+    ! resolves "$1" && resolves "$name" && ! resolves "$1"
 }
 
 # is_primary SERVER: reads this server's role from its files, and asks another server for its role, because its files are not accessible here.
@@ -54,7 +61,7 @@ is_primary() {
         is_primary_in "$data"
         return
     fi
-    resolves "$1" || return 1
+    ! is_absent "$1" || return 1
     if recovering=$(query "$1" 2 'SELECT pg_is_in_recovery()'); then
         [ "$recovering" = f ]
         return
@@ -74,6 +81,9 @@ timeline_of() {
 
 # await_other_servers: runs before a former primary may start. A server that does not respond may be the new primary; starting would cause a split brain.
 await_other_servers() {
+    # After a partition, or without its own node, the cluster's DNS returns later than the network.
+    until_then=$(($(date +%s) + dns_seconds))
+    until resolves "$name" || [ "$(date +%s)" -ge "$until_then" ]; do sleep 0.5; done
     until_then=$(($(date +%s) + patience_seconds))
     while :; do
         unresponsive=
@@ -199,7 +209,7 @@ bootstrap() {
         return
     fi
     for other in $servers; do
-        if [ "$other" != "$name" ] && resolves "$other"; then
+        if [ "$other" != "$name" ] && ! is_absent "$other"; then
             echo "$name: has no data, and $other does not answer as a primary: waiting for one" >&2
             exit 1
         fi

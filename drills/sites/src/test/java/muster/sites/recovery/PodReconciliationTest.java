@@ -3,6 +3,7 @@ package muster.sites.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.CodedException;
@@ -211,5 +215,22 @@ final class PodReconciliationTest {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void formerPrimary_waitsForTheDnsAndThenFollowsTheNewOne() throws Exception {
+        splitBrain();
+        TestPod former = pods.getFirst();
+        Path hosts = folder.resolve("hosts");
+        String names = Files.readString(hosts);
+        Files.writeString(hosts, "");
+        try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
+            Future<String> rejoined = executor.submit(() -> former.server("rejoin"));
+            Thread.sleep(Duration.ofSeconds(3));
+            Files.writeString(hosts, names);
+            assertThat(rejoined.get()).isNotBlank();
+        }
+
+        assertThat(former.sql("SELECT pg_is_in_recovery()")).isEqualTo("t");
     }
 }

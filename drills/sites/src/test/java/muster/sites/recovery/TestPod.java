@@ -49,6 +49,7 @@ final class TestPod implements AutoCloseable {
             END
             chmod 755 programs/postgres
             mount --bind "$cluster/hosts" etc/hosts
+            mount --bind "$cluster/nsswitch.conf" etc/nsswitch.conf
             mount --bind "$cluster/scripts" muster
             mount --bind "$cluster/passwords" run/passwords
             mount -t tmpfs -o "mode=700,size=$size" tmpfs data
@@ -114,6 +115,7 @@ final class TestPod implements AutoCloseable {
         if (Files.exists(cluster.resolve("scripts"))) {
             return;
         }
+        Files.writeString(cluster.resolve("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files\n");
         Path scripts = Files.createDirectories(cluster.resolve("scripts"));
         for (Map.Entry<String, String> script : ServerScripts.files().entrySet()) {
             Files.writeString(scripts.resolve(script.getKey()), script.getValue());
