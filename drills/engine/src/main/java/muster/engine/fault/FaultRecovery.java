@@ -32,6 +32,7 @@ final class FaultRecovery implements InjectionProtocol.Closer {
     private ManualStep manualStep = ManualStep.unattended();
     private String instruction = "";
     private boolean asked;
+    private boolean leftOpen;
     private long giveUp = Long.MIN_VALUE;
     private @Nullable ShellCommand effectCheck;
     private Shell witness;
@@ -66,6 +67,10 @@ final class FaultRecovery implements InjectionProtocol.Closer {
         effectCheck = command;
     }
 
+    boolean leftOpen() {
+        return leftOpen;
+    }
+
     /** Throws the exception that prevented an event from being written. To be called once the fault is closed. */
     void throwFailure() {
         if (failure != null) {
@@ -93,6 +98,7 @@ final class FaultRecovery implements InjectionProtocol.Closer {
 
     @Override
     public void left(RecoverPhase phase) {
+        leftOpen = true;
         note(new Event.RecoveryFailed(intent.injection(), evidence, intent.recover()));
     }
 

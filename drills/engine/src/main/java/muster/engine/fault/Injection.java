@@ -131,6 +131,11 @@ public final class Injection implements AutoCloseable {
         faultRecovery.throwFailure();
     }
 
+    /** True if {@link #close} could not recover it. */
+    public boolean leftOpen() {
+        return faultRecovery.leftOpen();
+    }
+
     private void perform(InjectPhase phase) throws InterruptedException {
         switch (phase) {
             case INTEND -> intend();

@@ -240,9 +240,10 @@ final class StepRunner {
             if (hit.isEmpty()) {
                 actionRunner.faultEnds();
             }
-            closeAll(open);
+            closeAll(new ArrayDeque<>(open));
         }
-        note(new Event.StepEnded(place, "%s recovered".formatted(names)));
+        boolean leftOpen = open.stream().anyMatch(Injection::leftOpen);
+        note(new Event.StepEnded(place, names + (leftOpen ? " NOT recovered" : " recovered")));
     }
 
     /**
