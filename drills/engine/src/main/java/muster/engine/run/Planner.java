@@ -20,6 +20,8 @@ import muster.engine.drill.Step;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ChangedSettings;
+import muster.engine.fault.LinkCut;
+import muster.engine.fault.NetworkIsolation;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.QuotaFull;
 import muster.engine.history.LeadershipView;
@@ -169,8 +171,18 @@ public final class Planner {
             List<Plan.PlannedFault> faults,
             Set<String> taken) {
         List<Member> hit = targets.resolve(inject.target(), view);
+        List<Member> rest = targets.rest(hit, view);
+        // A filter counts as removed when a peer is reached, and the filters are removed one after the other.
+        if (rest.isEmpty()
+                && hit.size() > 1
+                && (inject.fault() instanceof LinkCut || inject.fault() instanceof NetworkIsolation)
+                && inject.fault().takesVoter()) {
+            throw new UserException(
+                    EngineError.NO_PEER_LEFT.with(inject.fault().id()),
+                    "change its target in the drill file to quorum");
+        }
         for (Member member : hit) {
-            FaultScripts scripts = site.scripts(inject.fault().resolve(member, targets.rest(hit, view)));
+            FaultScripts scripts = site.scripts(inject.fault().resolve(member, rest));
             faults.add(new Plan.PlannedFault(
                     inject.fault().id(),
                     member.name(),

@@ -339,4 +339,17 @@ class PlannerTest {
                 List.of(),
                 new Runbook("s", "f", "d", "v"));
     }
+
+    @Test
+    void networkFaultThatLeavesNoPeer_isRefused() {
+        for (Fault fault : List.of(
+                new NetworkIsolation(CutScope.PEERS, Direction.BOTH), new LinkCut(PeerScope.ONE, Direction.IN))) {
+            assertThatThrownBy(() -> planner.plan(drill(fault, new Target.Every()), Sights.following("m2", 3)))
+                    .satisfies(error(EngineError.NO_PEER_LEFT).with("fault", fault.id()));
+        }
+        Fault fromClients = new NetworkIsolation(CutScope.CLIENTS, Direction.BOTH);
+        assertThat(planner.plan(drill(fromClients, new Target.Every()), Sights.following("m2", 3))
+                        .faults())
+                .hasSize(3);
+    }
 }
