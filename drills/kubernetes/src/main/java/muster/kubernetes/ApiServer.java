@@ -42,6 +42,7 @@ public final class ApiServer implements AutoCloseable {
     private static final Duration FIRST_RESPONSE_LIMIT = Duration.ofSeconds(4);
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
 
     private final URI server;
     private final KubernetesClient client;
@@ -152,6 +153,25 @@ public final class ApiServer implements AutoCloseable {
                         () -> Optional.ofNullable(
                                 client.namespaces().withName(name).get()))
                 .isPresent();
+    }
+
+    /**
+     * Returns the newest snapshot that K3s lists. Empty also if the cluster has no such objects, or if the credentials may
+     * not list them: no drill depends on this.
+     *
+     * @throws ClusterException if the server does not respond
+     */
+    public Optional<ListedSnapshot> newestSnapshot() {
+        try {
+            return client.genericKubernetesResources(ListedSnapshot.KIND).list().getItems().stream()
+                    .flatMap(object -> ListedSnapshot.of(object).stream())
+                    .max(Comparator.comparing(ListedSnapshot::taken));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == NOT_FOUND || e.getCode() == FORBIDDEN) {
+                return Optional.empty();
+            }
+            throw failed("etcd snapshots", e);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
@@ -169,5 +170,24 @@ final class ApiServerTest {
         assertThatThrownBy(() -> server.hasNamespace("muster"))
                 .isInstanceOf(UserException.class)
                 .satisfies(error(KubernetesError.READ_FORBIDDEN).containing("resource", "the namespace muster"));
+    }
+
+    @Test
+    void newestSnapshot_isTheLatestThatIsReady() {
+        String path = "/apis/k3s.cattle.io/v1/etcdsnapshotfiles";
+        assertThat(server.newestSnapshot()).isEmpty();
+        api.forbids(path);
+        assertThat(server.newestSnapshot()).isEmpty();
+
+        String file = """
+                {"apiVersion":"k3s.cattle.io/v1","kind":"ETCDSnapshotFile","metadata":{"name":"s"},\
+                "spec":{"nodeName":"n1","location":"%s"},"status":{"readyToUse":%s,"creationTime":"2026-01-0%dT00:00:00Z"}}""";
+        api.says(path, 200, """
+                {"apiVersion":"k3s.cattle.io/v1","kind":"ETCDSnapshotFileList","metadata":{},"items":[%s,%s,%s,{"metadata":{}}]}""".formatted(
+                        file.formatted("file:///old", true, 1),
+                        file.formatted("s3://b/new", true, 2),
+                        file.formatted("s3://b/failed", false, 3)));
+        assertThat(server.newestSnapshot())
+                .contains(new ListedSnapshot("s3://b/new", "n1", Instant.parse("2026-01-02T00:00:00Z")));
     }
 }

@@ -1,5 +1,6 @@
 package muster.kubernetes.doctor;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
 import muster.engine.run.ClusterStatus;
+import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.status.Datastore;
 import muster.kubernetes.status.ListedMember;
 
@@ -112,14 +114,19 @@ final class EtcdChecks {
                 .map(node -> node.lastLayout().snapshotAdvice(node.name()))
                 .orElse(Suggestion.of("on a server: k3s etcd-snapshot save"));
         Optional<NewestSnapshot> newest = NewestSnapshot.of(examined.checkups(), now);
-        if (newest.isEmpty()) {
-            findings.add(SiteFinding.bad(ETCD, "snapshot", "none on any queried server", remedy));
-            return;
-        }
-        String text = newest.get().describe();
+        String text = newest.map(NewestSnapshot::describe).orElse("none on any queried server");
         findings.add(
-                newest.get().fresh()
+                newest.filter(NewestSnapshot::fresh).isPresent()
                         ? SiteFinding.good(ETCD, "snapshot", text)
-                        : SiteFinding.bad(ETCD, "snapshot", text, remedy));
+                        : SiteFinding.bad(ETCD, "snapshot", text + elsewhere(), remedy));
+    }
+
+    /** A recovery reads a snapshot from a server's own directory, so one in S3 or in another directory is only named. */
+    private String elsewhere() {
+        ListedSnapshot listed = examined.listedSnapshot();
+        return listed != null && new NewestSnapshot(listed.node(), Duration.between(listed.taken(), now)).fresh()
+                ? "; K3s lists a recent one of %s at %s, but a drill needs one in a server's snapshot directory"
+                        .formatted(listed.node(), listed.location())
+                : "";
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.run.ClusterStatus;
+import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.Permission;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures why the checkup of a node failed, by node name
  * @param granted whether each permission is granted; empty if no API server responded
  * @param namespace why the namespace for the workload cannot be used; null if it can be used, or if this is unknown
+ * @param listedSnapshot the newest etcd snapshot that K3s lists; null if it lists none
  */
 public record SiteExamination(
         SiteSnapshot snapshot,
@@ -30,7 +32,8 @@ public record SiteExamination(
         Map<String, NodeCheckup> checkups,
         Map<String, String> failures,
         Map<Permission, Boolean> granted,
-        @Nullable String namespace) {
+        @Nullable String namespace,
+        @Nullable ListedSnapshot listedSnapshot) {
 
     /** Copies the collections and sorts the maps with node names. */
     public SiteExamination {

@@ -12,6 +12,7 @@ import java.util.Map;
 import muster.engine.history.Quorum;
 import muster.engine.run.ClusterStatus;
 import muster.kubernetes.ClusterFacts;
+import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeFacts;
 import muster.kubernetes.Permission;
@@ -39,6 +40,7 @@ final class SiteDoctorTest {
     private Quorum quorum = new Quorum(3, 3);
     private @Nullable String access = "ssh";
     private @Nullable String namespace;
+    private @Nullable ListedSnapshot listedSnapshot;
     private long ahead;
     private boolean api = true;
 
@@ -114,7 +116,9 @@ final class SiteDoctorTest {
                 List.of(),
                 List.of());
         return SiteDoctor.judge(
-                new SiteExamination(snapshot, access, etcd, listed, checkups, closed, granted, namespace), NOW);
+                new SiteExamination(
+                        snapshot, access, etcd, listed, checkups, closed, granted, namespace, listedSnapshot),
+                NOW);
     }
 
     /** Requires exactly one unmet finding, and checks it. */
@@ -272,5 +276,15 @@ final class SiteDoctorTest {
                 judge().stream().filter(finding -> !finding.met()).toList();
         assertThat(bad.getFirst().found()).contains("refuses the connection");
         assertThat(bad.getFirst().remedy()).isEqualTo("kubectl --context ctx version");
+    }
+
+    @Test
+    void snapshotThatK3sListsElsewhere_isNamedButDoesNotCount() {
+        checkups.replaceAll((node, each) -> new NodeCheckup(0, List.of(), 0, 50L, 100L, null));
+        listedSnapshot = new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(2)));
+        unwell("etcd", "snapshot", "K3s lists a recent one of n2 at s3://backups/one", "k3s etcd-snapshot save");
+
+        listedSnapshot = new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(25)));
+        assertThat(judge().toString()).doesNotContain("s3://");
     }
 }

@@ -8,6 +8,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.ClusterFacts;
+import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.Permission;
 import muster.kubernetes.doctor.NodeCheckup;
@@ -58,7 +59,8 @@ public final class SiteCheckup {
                     checkups,
                     failures,
                     granted,
-                    namespace);
+                    namespace,
+                    listedSnapshot(snapshot.api()));
             return SiteDoctor.judge(examined, Instant.now());
         }
     }
@@ -103,6 +105,15 @@ public final class SiteCheckup {
             return api.hasNamespace(Permission.WORKLOAD) ? null : "there is no namespace " + Permission.WORKLOAD;
         } catch (UserException e) {
             return String.valueOf(e.getMessage());
+        }
+    }
+
+    private @Nullable ListedSnapshot listedSnapshot(@Nullable ClusterFacts facts) {
+        if (facts == null) {
+            return null;
+        }
+        try (ApiServer api = ApiServer.of(cluster.kubeconfig(), facts.server())) {
+            return api.newestSnapshot().orElse(null);
         }
     }
 }
