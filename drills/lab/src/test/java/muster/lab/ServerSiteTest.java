@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
@@ -69,6 +70,11 @@ final class ServerSiteTest extends SiteContract {
         assertThat(site().members().get(1).client()).hasToString("postgresql://198.18.1.22:5432/muster");
         assertThat(site().nodes()).containsExactly("p1", "p2", "p3");
         assertThat(site().timers()).isNull();
+    }
+
+    @Test
+    void secondPrimary_lastsUntilItIsAStandbyAgain() throws InterruptedException {
+        fault_lastsUntilRecovery((member, _) -> new ResolvedFault.SecondPrimary(member));
     }
 
     @Test
