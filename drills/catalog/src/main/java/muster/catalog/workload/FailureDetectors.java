@@ -109,7 +109,8 @@ record FailureDetectors() implements ComparedProgram {
                 .forEach(each -> result.show(
                         each.poll(), each.poll().endpoint(), "suspects %s, which runs".formatted(each.peer())));
         return result.figure(anomaly(), wrong.size())
-                .figure("time to suspect a dead node", time)
+                .figure("median time to suspect a dead node", time)
+                .figure("shortest to longest", range(times))
                 .undecidedIf(times.length == 0, "no dead node was suspected")
                 .build(
                         wrong.size(),
@@ -132,5 +133,15 @@ record FailureDetectors() implements ComparedProgram {
             now.stream().filter(peer -> !earlier.contains(peer)).forEach(peer -> all.add(new Suspicion(poll, peer)));
         }
         return all;
+    }
+
+    private static String range(long[] sorted) {
+        return sorted.length == 0
+                ? "-"
+                : "%s to %s, of %d"
+                        .formatted(
+                                Quantities.length(sorted[0]),
+                                Quantities.length(sorted[sorted.length - 1]),
+                                sorted.length);
     }
 }

@@ -75,7 +75,11 @@ record EvidenceTable(DecisionBasis basis, Kind kind) {
                                 basis.link(runs.getFirst().run()),
                                 kind == Kind.WRITE_OUTAGE || kind == Kind.ANOMALIES
                                         ? runs.getFirst().note()
-                                        : ""));
+                                        : ""))
+                .or(() -> runs.stream()
+                        .filter(_ -> kind == Kind.ANOMALIES)
+                        .findFirst()
+                        .map(run -> "[undecided]%s%s".formatted(basis.link(run.run()), run.note())));
     }
 
     private OptionRanking ranking(String failure) {

@@ -3,6 +3,7 @@ package muster.pages.decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -70,7 +71,9 @@ record MeasuredOption(
     private static String note(DecisionOption option, Findings findings) {
         Optional<VariantResult> variant = variant(option, findings);
         if (variant.isPresent()) {
-            return "; in that run, " + Markdown.escape(variant.get().summary());
+            return "; in that run, "
+                    + Markdown.escape(Objects.requireNonNullElse(
+                            variant.get().undecided(), variant.get().summary()));
         }
         if (!option.synchronousCommit().isEmpty() && !findings.rounds().isEmpty()) {
             return " from the promotion on";
