@@ -1,46 +1,47 @@
 #!/bin/sh
 # Counts how often the drills on nodes pass Muster's reference nodes, and catch and name the bugs of PlantedBugs.java. With Go, also checks the
-# starters. Run it after ./verify, which compiles the test programs. A round takes about a quarter of an hour.
+# starters. Run it after ./verify, which compiles the test programs. A round of all cases takes about a quarter of an hour.
 #
-#   cli/bench/planted-bugs.sh [ROUNDS]      exit 0 if each reference passed every round, and each bug was named in 19 of 20
+#   cli/bench/planted-bugs.sh [ROUNDS [CASE...]]      a case is a drill, "ring", a bug below, or "starters"; default: 20 rounds of all
+#
+# Exits with 1 unless each reference passed every round, and each bug was named in 19 of 20.
 set -u
 rounds=${1:-20}
+case $rounds in '' | 0* | *[!0-9]*)
+    echo "usage: planted-bugs.sh [ROUNDS [CASE...]]" >&2
+    exit 64
+    ;;
+esac
+[ "$#" = 0 ] || shift
 tree=$(cd -- "${0%/*}/../.." && pwd) || exit 1
 scratch=$(mktemp -d) || exit 1
 export MUSTER_STATE_HOME="$scratch/state"
 trap '"$tree/muster" lab down >/dev/null 2>&1; rm -rf "$scratch"' EXIT
 trap 'exit 143' TERM INT HUP
-bugs="'${JAVA_HOME:+$JAVA_HOME/bin/}java' -XX:TieredStopAtLevel=1 -cp '$tree/drills/nodes/target/test-classes:$tree/cli/target/muster.jar' muster.nodes.PlantedBugs"
+bugs="'${JAVA_HOME:+$JAVA_HOME/bin/}java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
+bugs="$bugs -cp '$tree/drills/nodes/target/test-classes:$tree/cli/target/muster.jar' muster.nodes.PlantedBugs"
 result=0
 
 # count NAME ROUNDS EXIT TEXT WORD...: counts the runs of Muster that end with this exit code, and print this text.
 count() {
     name=$1 total=$2 wanted=$3 text=$4 found=0
     shift 4
-    for _ in $(seq "$total"); do
+    for round in $(seq "$total"); do
         "$tree/muster" "$@" -o json >"$scratch/out" 2>&1
-        if [ "$?" = "$wanted" ] && grep -q "$text" "$scratch/out"; then found=$((found + 1)); fi
+        code=$?
+        if [ "$code" = "$wanted" ] && grep -q "$text" "$scratch/out"; then
+            found=$((found + 1))
+        else
+            echo "$name, round $round: exit $code" >&2
+            grep -m 1 '"sentence"' "$scratch/out" >&2 || tail -n 3 "$scratch/out" >&2
+        fi
     done
     echo "$name: $found of $total"
     [ "$((found + wanted * (total / 20)))" -ge "$total" ] || result=1
 }
 
-for file in "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml; do
-    drill=$(basename "$file" .yaml)
-    count "$drill" "$rounds" 0 holds run "$drill"
-done
-
-while read -r bug drill text; do
-    count "$bug" "$rounds" 1 "$text" run "$drill" --program "$bugs $bug" </dev/null
-done <<'END'
-votes-twice node-election voted twice
-forgets-at-restart node-election-restart forgot its term and its vote
-no-majority node-election without a majority
-elects-once node-election elected no new leader
-isolated-reads node-kv serves reads while it is cut off
-never-resends node-broadcast does not resend
-ignores-clocks node-clock the clocks that it receives
-END
+# bug TEXT WORD...: this command names the bug of the current case with this text.
+bug() { count "$each" "$rounds" 1 "$@" --program "$bugs $each"; }
 
 # starter NAME TEXT WORD...: the starter is formatted, passes go vet, builds, and fails its drill with this text.
 starter() {
@@ -51,12 +52,35 @@ starter() {
     count "starter $starter" 1 1 "$text" "$@" --program "$folder/node"
 }
 
-if command -v go >/dev/null; then
-    starter election 'sent each other no message' run node-election
-    starter ring 'hash mod N' node ring
-    starter clock 'does not grow' run node-clock
-    starter kv 'do not act as one copy' run node-kv
-else
-    echo "the starters were not checked: Go is not installed"
-fi
+starters() {
+    if command -v go >/dev/null; then
+        starter election 'sent each other no message' run node-election
+        starter ring 'hash mod N' node ring
+        starter clock 'does not grow' run node-clock
+        starter kv 'do not act as one copy' run node-kv
+    else
+        echo "the starters were not checked: Go is not installed"
+    fi
+}
+
+[ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring \
+    votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks starters
+"$tree/muster" lab up --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }
+for each; do
+    each=$(basename "$each" .yaml)
+    case $each in
+        votes-twice) bug 'voted twice' run node-election ;;
+        forgets-vote) bug 'forgot its vote' run node-election-restart ;;
+        forgets-at-restart) bug 'forgot its term and its vote' run node-election-restart ;;
+        no-majority) bug 'without a majority' run node-election ;;
+        elects-once) bug 'elected no new leader' run node-election ;;
+        isolated-reads) bug 'serves reads while it is cut off' run node-kv ;;
+        never-resends) bug 'does not resend' run node-broadcast ;;
+        mod-n) bug 'hash mod N' node ring ;;
+        ignores-clocks) bug 'the clocks that it receives' run node-clock ;;
+        starters) starters ;;
+        ring) count ring "$rounds" 0 holds node ring ;;
+        *) count "$each" "$rounds" 0 holds run "$each" ;;
+    esac
+done
 exit "$result"

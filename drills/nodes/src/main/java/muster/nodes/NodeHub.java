@@ -48,7 +48,9 @@ final class NodeHub implements AutoCloseable {
     private final Map<String, Consumer<NodeMessage>> clients = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
     private final Map<String, ObjectNode> topologies = new ConcurrentHashMap<>();
+    private final LateVoteRequests voteRequests = new LateVoteRequests();
     private volatile boolean started;
+    private volatile boolean asksAgain;
 
     NodeHub(Path socket, List<String> names, MessageMeanings meanings, NodeEventLog events, NodeRoles roles)
             throws IOException {
@@ -98,6 +100,11 @@ final class NodeHub implements AutoCloseable {
     /** Notes a node's {@code topology} request, which each later process of it gets too. */
     void repeatAtRestart(String node, ObjectNode topology) {
         topologies.put(node, topology.deepCopy().put("msg_id", 2));
+    }
+
+    /** From now on, a node that starts again first gets its {@link LateVoteRequests}. */
+    void deliverLateVoteRequests() {
+        asksAgain = true;
     }
 
     private void acceptAll() {
@@ -213,9 +220,12 @@ final class NodeHub implements AutoCloseable {
         private void route(NodeMessage message, RelayLink.Line line) {
             String to = message.destination();
             if (names.contains(to) || NodeServices.NAMES.contains(to)) {
-                note(meanings.read(node, line.atNanos(), message));
+                NodeEvent.Sent sent = meanings.read(node, line.atNanos(), message);
+                note(sent);
                 if (!names.contains(to)) {
                     link.deliver(services.answer(node, message));
+                } else if (asksAgain) {
+                    voteRequests.add(sent, line.text());
                 }
             } else if (!CLIENT.matcher(to).matches()) {
                 fail(NodeMistake.unknownDestination(node, to));
@@ -236,6 +246,7 @@ final class NodeHub implements AutoCloseable {
                 return;
             }
             initialised = true;
+            voteRequests.to(node).forEach(request -> link.deliverLate(request.sent(), request.line()));
             Optional.ofNullable(topologies.get(node))
                     .ifPresent(body -> link.deliver(new NodeMessage(SETUP_CLIENT, node, body)));
             var _ = link.listen().thenAccept(listens -> {

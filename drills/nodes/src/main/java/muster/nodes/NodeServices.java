@@ -6,18 +6,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import muster.nodes.program.NodeMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The services that a program may call: {@code lin-kv}, {@code seq-kv} and {@code lin-tso}. They never fail. Thread-safe. */
+/** The services that a program may call: {@code lin-kv}, {@code seq-kv}, {@code lww-kv} and {@code lin-tso}. They never fail. Thread-safe. */
 final class NodeServices {
-    static final Set<String> NAMES = Set.of("lin-kv", "seq-kv", "lin-tso");
+    static final Set<String> NAMES = Set.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 
     private final Table linearizable = new Table(0);
     private final Table sequential = new Table(31);
+    /** As in Maelstrom, these never exchange their values. */
+    private final List<Table> replicas = List.of(new Table(0), new Table(0));
+
     private final RandomGenerator random;
     private long timestamp;
 
@@ -30,6 +34,7 @@ final class NodeServices {
         ObjectNode reply = switch (request.destination()) {
             case "lin-kv" -> linearizable.answer(caller, request);
             case "seq-kv" -> sequential.answer(caller, request);
+            case "lww-kv" -> replicas.get(random.nextInt(replicas.size())).answer(caller, request);
             default ->
                 request.type().equals("ts") ? NodeMessage.body("ts_ok").put("ts", timestamp++) : unsupported(request);
         };

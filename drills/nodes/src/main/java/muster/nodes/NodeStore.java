@@ -101,6 +101,11 @@ public final class NodeStore implements ProgramStore {
     }
 
     @Override
+    public void deliverLateVoteRequests() {
+        Objects.requireNonNull(hub, "the program was not started").deliverLateVoteRequests();
+    }
+
+    @Override
     public boolean failed() {
         return Optional.ofNullable(hub).flatMap(NodeHub::failure).isPresent();
     }

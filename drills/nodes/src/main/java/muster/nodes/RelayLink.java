@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import muster.engine.history.NodeEvent;
 import muster.nodes.program.NodeMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,11 @@ final class RelayLink {
 
     void deliver(NodeMessage message) {
         outgoing.add("M " + message.line());
+    }
+
+    /** Delivers the line of a peer's earlier message, which the relay reports like any other arrival. */
+    void deliverLate(NodeEvent.Sent sent, String line) {
+        outgoing.add("D %s %d %s".formatted(sent.node(), sent.atNanos(), line));
     }
 
     /** Lets the program's messages to its peers leave. */

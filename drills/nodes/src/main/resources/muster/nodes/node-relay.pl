@@ -10,6 +10,7 @@
 #                  E line: a line of stderr that is meant for Muster    U text: output without a line end    L line: a last line of stderr
 #                  X status: the program ended by itself
 #   from Muster    M line: give this to the program    B: listen for peers    G: send to peers    P: ping    Z: close the program's stdin
+#                  D node time line: give it a peer's earlier message
 use strict;
 use warnings;
 use Fcntl;
@@ -244,6 +245,9 @@ sub obey {
     my ($letter, $text) = split / /, $_[0], 2;
     if ($letter eq 'M') {
         enqueue($text);
+    } elsif ($letter eq 'D') {
+        my ($from, $time, $line) = split / /, $text, 3;
+        enqueue($line, "$from $time");
     } elsif ($letter eq 'P') {
         report P => '';
     } elsif ($letter eq 'B') {

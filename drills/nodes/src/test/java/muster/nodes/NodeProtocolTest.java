@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import muster.engine.history.NodeEvent;
@@ -156,5 +157,38 @@ class NodeProtocolTest {
         assertThat(GoStarter.ring.write(folder.resolve("new")).getFirst())
                 .content()
                 .contains("TODO");
+    }
+
+    @Test
+    void restartedNode_isAskedOnlyByRivalsInTheTermOfItsLastVote() {
+        LateVoteRequests requests = new LateVoteRequests();
+        BiConsumer<String, NodeMessage> send = (node, message) -> requests.add(
+                new MessageMeanings(List.of()).read(node, 1, message), node + " " + message.number("term"));
+        for (String rival : List.of("n0", "n2", "n2")) {
+            send.accept(rival, message("n1", "{'type':'request_vote','term':3}"));
+            send.accept(rival, message("n1", "{'type':'request_vote','term':4}"));
+        }
+        assertThat(requests.to("n1")).isEmpty();
+
+        send.accept("n1", message("n0", "{'type':'request_vote_ok','term':3,'vote_granted':true}"));
+        assertThat(requests.to("n1"))
+                .extracting(LateVoteRequests.VoteRequest::line)
+                .containsExactly("n2 3");
+
+        send.accept("n1", message("n0", "{'type':'request_vote','term':4}"));
+        assertThat(requests.to("n1"))
+                .extracting(LateVoteRequests.VoteRequest::line)
+                .containsExactly("n2 4", "n0 4");
+    }
+
+    @Test
+    void lastWriteWinsService_answersFromEitherReplica() {
+        NodeServices services = new NodeServices(new Random(1));
+        var _ = services.answer("n0", message("lww-kv", "{'type':'write','key':'k','value':1}"));
+
+        assertThat(Stream.generate(() -> services.answer("n0", message("lww-kv", "{'type':'read','key':'k'}")))
+                        .limit(20)
+                        .map(NodeMessage::type))
+                .contains("read_ok", "error");
     }
 }

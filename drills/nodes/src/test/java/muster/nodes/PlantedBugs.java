@@ -12,18 +12,23 @@ import muster.nodes.reference.RaftNode;
 
 /** The reference nodes, each with one mistake that a drill must find and name. */
 public final class PlantedBugs {
+    private static final Path DISK = Path.of("raft.jsonl");
+
     private PlantedBugs() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments[0].equals("forgets-at-restart")) {
-            Files.deleteIfExists(Path.of("raft.jsonl"));
+            Files.deleteIfExists(DISK);
+        }
+        if (arguments[0].equals("forgets-vote") && Files.exists(DISK)) {
+            Files.writeString(DISK, Files.readString(DISK).replaceAll("\"vote\":\"\\w+\"", "\"vote\":\"\""));
         }
         node(arguments[0]).run();
     }
 
     private static ProtocolNode node(String bug) throws IOException {
         return switch (bug) {
-            case "forgets-at-restart" -> new RaftNode();
+            case "forgets-at-restart", "forgets-vote" -> new RaftNode();
             case "votes-twice" ->
                 new RaftNode() {
                     @Override
@@ -79,6 +84,16 @@ public final class PlantedBugs {
 
                     @Override
                     protected void tick() {}
+                };
+            case "mod-n" ->
+                new ProtocolNode() {
+                    @Override
+                    protected void receive(Envelope message) {
+                        reply(
+                                message,
+                                "node",
+                                nodes.get(Math.floorMod(message.text("key").hashCode(), nodes.size())));
+                    }
                 };
             case "ignores-clocks" ->
                 new ClockNode() {

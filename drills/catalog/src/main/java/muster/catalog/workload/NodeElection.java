@@ -20,7 +20,7 @@ import muster.engine.workload.ProgramContext;
  * No clients: the nodes elect a leader by their own messages.
  *
  * @param within how long an election may take
- * @param durable true if the drill restarts nodes to see whether they keep their terms, and not how they elect
+ * @param durable true if the drill restarts nodes to see whether they keep their terms and votes, and not how they elect
  */
 record NodeElection(Duration within, boolean durable) implements NodeWorkload {
     private static final Field<Duration> WITHIN = new Field<>(
@@ -38,7 +38,7 @@ record NodeElection(Duration within, boolean durable) implements NodeWorkload {
 
     static final WorkloadDefinition DURABLE = new WorkloadDefinition(
             "durable-election",
-            "As election; the nodes must keep their terms over a restart.",
+            "As election; the nodes must keep their terms and votes over a restart.",
             1,
             List.of(WITHIN),
             values -> new NodeElection(values.get(WITHIN), true));
@@ -56,6 +56,11 @@ record NodeElection(Duration within, boolean durable) implements NodeWorkload {
     @Override
     public boolean needsLeader() {
         return true;
+    }
+
+    @Override
+    public boolean needsLateVoteRequests() {
+        return durable;
     }
 
     @Override

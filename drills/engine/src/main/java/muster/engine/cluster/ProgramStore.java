@@ -21,6 +21,9 @@ public interface ProgramStore extends Store {
      */
     Closeable record(RunFolder folder, long zeroNanos) throws IOException;
 
+    /** Gives each node that starts again a late copy of its rivals' requests for the vote that it gave last. Call it after {@link #start}. */
+    void deliverLateVoteRequests();
+
     /** True if the program has ended by itself or broken the protocol, so that further faults would show nothing. */
     boolean failed();
 

@@ -35,6 +35,7 @@ import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.history.Terminology;
+import muster.engine.workload.ClientProgram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,6 +183,12 @@ public final class Runner {
             throws InterruptedException {
         if (store instanceof ProgramStore program) {
             program.start();
+            if (request.drill()
+                    .program()
+                    .filter(ClientProgram::needsLateVoteRequests)
+                    .isPresent()) {
+                program.deliverLateVoteRequests();
+            }
         }
         RunFolder folder = state.begin(name);
         RunClock clock = RunClock.start();

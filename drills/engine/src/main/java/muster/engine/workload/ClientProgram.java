@@ -33,6 +33,11 @@ public interface ClientProgram {
         return false;
     }
 
+    /** True if its checks need {@link muster.engine.cluster.ProgramStore#deliverLateVoteRequests}. */
+    default boolean needsLateVoteRequests() {
+        return false;
+    }
+
     /** Describes what the program does during a {@code provoke} step; empty if it has no fault of its own. */
     default Optional<String> provocation() {
         return Optional.empty();

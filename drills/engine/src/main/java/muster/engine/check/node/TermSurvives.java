@@ -51,6 +51,24 @@ public record TermSurvives() implements WorkloadCheck {
         return seen == 0
                 ? new Verdict.Undecided("not measured", "No node sent a term both before and after a restart.")
                 : trace.complete(new Verdict.Holds(
-                        Quantities.count(seen, "restart"), "Each node went on with its term after a restart."));
+                        Quantities.count(seen, "restart"),
+                        "Each node went on with its term after a restart. " + votes(trace)));
+    }
+
+    /** A second vote is for {@link OneLeaderPerTerm} to find, which it can only if a node was asked for one. */
+    private static String votes(NodeTrace trace) {
+        Map<NodeTrace.MessageId, NodeEvent.Sent> sent = trace.sent();
+        List<NodeEvent.Started> restarts = trace.restarts();
+        long asked = trace.of(NodeEvent.Received.class)
+                .filter(received -> restarts.stream()
+                        .anyMatch(restart -> restart.node().equals(received.node())
+                                && received.sentNanos() < restart.atNanos()
+                                && restart.atNanos() < received.atNanos()))
+                .map(received -> sent.get(NodeTrace.MessageId.of(received)))
+                .filter(request -> request != null && request.meaning() == NodeEvent.Meaning.ASKS_VOTE)
+                .count();
+        return asked == 0
+                ? "Votes were not tested: no node had a rival in the term of its last vote."
+                : "To test the votes, %s arrived after it.".formatted(Quantities.count(asked, "earlier vote request"));
     }
 }

@@ -164,4 +164,17 @@ class NodeChecksTest {
 
         assertBroken(new ClockGrows(), "does not grow");
     }
+
+    @Test
+    void keptTerm_saysWhetherAVoteWasTested() {
+        events.addAll(
+                List.of(new NodeEvent.Started("m1", 0, false), new NodeEvent.Started("m1", 20_000 * MILLI, true)));
+        elect(100, "m1", "m2", 4);
+        vote(20_500, "m1", "m2", 5);
+        assertThat(judge(new TermSurvives()).why()).contains("Votes were not tested");
+
+        events.add(new NodeEvent.Sent("m3", 90 * MILLI, "m1", "", 4L, NodeEvent.Meaning.ASKS_VOTE, null, null, null));
+        events.add(new NodeEvent.Received("m1", 20_100 * MILLI, "m3", 90 * MILLI));
+        assertThat(judge(new TermSurvives()).why()).contains("1 earlier vote request arrived");
+    }
 }
