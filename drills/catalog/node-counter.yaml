@@ -10,3 +10,5 @@ timeline:
   - inject: {fault: {cut: {from: rest, direction: in}}, target: first, for: 4s}
   - inject: {fault: {cut: {from: rest}}, target: minority, for: 6s}
   - steady: 2s
+decision: own-program
+runbook: gossip-diverges

@@ -11,6 +11,15 @@ timeline:
   - await: {redundancy: full, within: 20s}
   - inject: {fault: kill, target: leader, for: 11s, until: new-leader}
   - await: {redundancy: full, within: 20s}
-  - inject: {fault: kill, target: every, for: 1s}
+  # Without a majority, several nodes stand in each term. After a node's restart, the requests of its last rivals arrive late.
+  - inject:
+      fault: {isolate: {from: peers}}
+      target: quorum
+      for: 7s
+      steps:
+        - steady: 5s
+        - inject: {fault: kill, target: every, for: 1s}
   - await: {redundancy: full, within: 20s}
   - steady: 2s
+decision: own-program
+runbook: raft-election-fails

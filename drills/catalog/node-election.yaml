@@ -28,3 +28,5 @@ timeline:
         - inject: {fault: pause, target: leader, for: 4s}
   - await: {redundancy: full, within: 20s}
   - steady: 4s
+decision: own-program
+runbook: raft-election-fails

@@ -11,3 +11,5 @@ timeline:
   - inject: {fault: kill, target: every, for: 1s}
   - await: {redundancy: full, within: 20s}
   - steady: 5s
+decision: own-program
+runbook: registers-not-linearizable

@@ -15,3 +15,5 @@ timeline:
   - inject: {fault: kill, target: leader, for: 5s}
   - await: {redundancy: full, within: 20s}
   - steady: 6s
+decision: own-program
+runbook: registers-not-linearizable

@@ -29,10 +29,7 @@ class RunbookCommandTest {
     private static final RunbookFolder COMMITTED = new RunbookFolder(Path.of("..", "runbooks"));
 
     private static final List<Drill> DRILLS = new DrillFolder(Path.of("..", "drills", "catalog"))
-            .list().drills().stream()
-                    .map(SourcedDrill::drill)
-                    .filter(drill -> !drill.onProgram())
-                    .toList();
+            .list().drills().stream().map(SourcedDrill::drill).toList();
 
     @TempDir
     private Path folder;

@@ -100,6 +100,11 @@ public final class RehearseCommand extends MusterCommand {
         }
         steadiness.validate(context());
         SourcedDrill sourced = steadiness.apply(context(), new RunbookPages(context()).drill(name));
+        if (sourced.drill().onProgram()) {
+            String drill = sourced.drill().name();
+            throw UserException.usage(
+                    CliError.RUNBOOK_WITHOUT_COMMANDS.with(drill), Suggestion.of("muster runbook %s", name));
+        }
         return site == null ? inLab(sourced) : onSite(sourced, site);
     }
 

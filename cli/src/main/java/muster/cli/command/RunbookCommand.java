@@ -118,7 +118,8 @@ public final class RunbookCommand extends MusterCommand {
     }
 
     private SiteKind kindFor(Drill drill) {
-        SiteKind asked = chosen();
+        // The page of a program is the same everywhere.
+        SiteKind asked = drill.onProgram() ? null : chosen();
         if (asked != null && !SiteKind.of(drill).contains(asked)) {
             throw UserException.usage(
                     CliError.NO_PAGE_FOR_THIS_SITE.with(drill.name(), asked.title(drill)),

@@ -28,6 +28,7 @@ public enum CliError implements ErrorTemplate {
     INVALID_REPEAT("--repeat: {count} is not between 1 and {most}"),
     DRILL_WITHOUT_PROGRAM("{drill} runs on real servers, and takes neither --program nor --leader-message"),
     DRILL_WITHOUT_RUNBOOK("{drill} tests a program of your own, and has no runbook"),
+    RUNBOOK_WITHOUT_COMMANDS("the page of {drill} is about a program, and has no command to rehearse"),
     INVALID_ELECTION_TIMEOUT(
             "--election-timeout {range} --heartbeat {heartbeat}: expected --program, a range of milliseconds such as 500-1000, and a shorter heartbeat"),
     INVALID_KILLS("--kills {kills} is not a number from 1 to {limit}"),

@@ -21,7 +21,7 @@ public final class RunbookPages {
         this.context = context;
         this.drills = context.drills().list().drills().stream()
                 .map(SourcedDrill::drill)
-                .filter(drill -> !drill.onProgram())
+                .filter(Drill::hasRunbook)
                 .toList();
     }
 
@@ -45,7 +45,7 @@ public final class RunbookPages {
     public SourcedDrill drill(String name) {
         SourcedDrill found = context.drills()
                 .find(named(name).map(incident -> incident.first().name()).orElse(name));
-        if (found.drill().onProgram()) {
+        if (!found.drill().hasRunbook()) {
             throw UserException.usage(
                     CliError.DRILL_WITHOUT_RUNBOOK.with(found.drill().name()),
                     Suggestion.of("muster drills show %s", name));

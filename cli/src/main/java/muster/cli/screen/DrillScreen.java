@@ -109,7 +109,8 @@ public final class DrillScreen {
         drill.checks().forEach(check -> add(screen, "expects", check.id() + ": " + check.allows()));
         if (drill.onProgram()) {
             add(screen, "run", "muster run %s [--program COMMAND] [--nodes N]".formatted(drill.name()));
-        } else {
+        }
+        if (drill.hasRunbook()) {
             add(screen, "decision", drill.decision().question("your site"));
             for (RunOptions.OptionCommand option : RunOptions.all(drill)) {
                 add(screen, "", option.option());

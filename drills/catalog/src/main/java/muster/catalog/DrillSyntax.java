@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import muster.catalog.shape.Choice;
 import muster.catalog.shape.ConvertedShape;
 import muster.catalog.shape.Field;
@@ -57,32 +58,11 @@ final class DrillSyntax {
             "Store under test.",
             new Choice<>(
                     "store",
-                    List.of(
-                            new Keyword.WithoutValue<>("etcd", "An etcd cluster.", "etcd"),
-                            new Keyword.WithoutValue<>(
-                                    "postgres", "A PostgreSQL primary and its standbys.", "postgres"),
-                            new Keyword.WithoutValue<>(
-                                    "kubernetes",
-                                    "The API servers of a K3s cluster; clients read and write ConfigMaps.",
-                                    "kubernetes"),
-                            new Keyword.WithoutValue<>(
-                                    "k3s-pods",
-                                    "As kubernetes; a local read asks a pod on the server's node instead.",
-                                    "k3s-pods"),
-                            new Keyword.WithoutValue<>(
-                                    "k3s-scheduler",
-                                    "The API servers of a K3s cluster; a write schedules a pod. The leader is the holder of the scheduler's lease.",
-                                    "k3s-scheduler"),
-                            new Keyword.WithoutValue<>(
-                                    "k3s-controllers",
-                                    "The API servers of a K3s cluster; a write creates an empty ReplicaSet and waits for its controller. The leader is the holder of the controller manager's lease.",
-                                    "k3s-controllers"),
-                            new Keyword.WithoutValue<>(
-                                    "nodes", "Your own program of Maelstrom's protocol, without a leader.", "nodes"),
-                            new Keyword.WithoutValue<>(
-                                    "raft-nodes",
-                                    "Your own program of Maelstrom's protocol, which elects a leader.",
-                                    "raft-nodes"))));
+                    Stream.of(StoreKind.values())
+                            .filter(kind -> kind != StoreKind.UNKNOWN)
+                            .<Keyword<String>>map(
+                                    kind -> new Keyword.WithoutValue<>(kind.id(), kind.summary(), kind.id()))
+                            .toList()));
 
     private static final Field<List<LocatedValue<String>>> ALSO_OBSERVE = new Field<>(
             "also-observe",
@@ -166,14 +146,19 @@ final class DrillSyntax {
     }
 
     private static boolean runbookFits(FieldValues values) {
+        Runbook runbook = values.get(RUNBOOK);
         boolean program = StoreKind.of(values.get(STORE)).program();
-        if (program != values.get(RUNBOOK).equals(Runbook.NONE)) {
+        if (!program && runbook.equals(Runbook.NONE)) {
             values.refuse(
                     values.position(RUNBOOK),
-                    program
-                            ? "a drill on a program has no runbook: remove this key"
-                            : "the key \"runbook\" is missing; expected "
-                                    + RUNBOOK.shape().expected());
+                    "the key \"runbook\" is missing; expected "
+                            + RUNBOOK.shape().expected());
+            return false;
+        }
+        if (program && runbook.hasCommands()) {
+            values.refuse(
+                    values.position(RUNBOOK),
+                    "a program has no server on which a command could run: write steps without run and change");
             return false;
         }
         return true;

@@ -209,3 +209,9 @@ decisions:
         drills: [k3s-node-loss]
         guarantee: Needs no other machines, and is deployed like every other workload.
         drawback: The loss of one node can take the primary and an etcd member at once.
+  own-program:
+    ask: Is the program fit to be used as it is?
+    options:
+      - use: the program as it is
+        guarantee: Only what the checks have seen under the faults of this drill.
+        drawback: One run tries one order of events. A rare bug can pass many runs.

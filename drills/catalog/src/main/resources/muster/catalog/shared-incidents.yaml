@@ -350,3 +350,113 @@ incidents:
       Close the gap: something must stop or isolate the old primary before a standby is promoted. PostgreSQL itself does not do that.
       Promote only when the old primary is off for certain (power, hypervisor, or a block in the network), or let a watchdog on its server stop it
       when it loses its lease. A longer timeout before the failover makes this rarer, and never impossible.
+  raft-election-fails:
+    incident: Your Raft has no leader, or two
+    notice: Your own Raft elects nobody, elects again and again, or has two leaders in one term.
+    pager: Requests are refused with "no leader", the term rises without a failure, or two nodes send heartbeats with the same term.
+    first:
+      - do: From each node's log, list every change of its term, its role and its vote, with the time. Find the first term that went wrong.
+      - do: For that term, note who asked for votes, who granted one to whom, and whether a voter started again in between.
+    decide:
+      - see: The term rises, and nobody wins.
+        is: The votes split, or no majority is connected.
+        do: Draw a new random timeout for each election, from a range that is several round trips wide.
+      - see: The leader is gone, and the term stays.
+        is: No election timer runs, or a message of an old term resets it.
+        do: Reset the timer only for the current leader's message, for a vote that you grant, and for your own candidacy.
+      - see: Elections while nothing has failed.
+        is: Heartbeats are too rare, or wait for one slow peer.
+        do: Send them at a tenth of the shortest election timeout, to each peer independently.
+      - see: Two leaders in one term.
+        is: A node voted twice, or a candidate counted too few votes, or those of an earlier term.
+        do: Grant one vote in each term. Count distinct voters of the current term, and need more than half of all nodes.
+      - see: A lower term, or a second vote, after a restart.
+        is: The term or the vote was only in memory.
+        do: Write both to disk before the message that depends on them leaves.
+    mitigate:
+      - do: With two leaders in one term, stop the clients first. Each leader may have acknowledged other writes at the same index.
+      - do: Change the one rule that the table names. Compare it with Figure 2 of the Raft paper (Ongaro and Ousterhout, 2014).
+    verify:
+      - do: Repeat the failure several times. Each time one leader follows, in a higher term, and it stays while nothing fails.
+    after: A node that was cut off returns with a higher term, and deposes a healthy leader. Pre-vote prevents that.
+  registers-not-linearizable:
+    incident: Your key-value store returns old values
+    notice: Your own replicated store returns a value that was overwritten, or loses an acknowledged write.
+    pager: A client reads an older value than one that was acknowledged before its read began. Often the leader has just changed.
+    first:
+      - do: Find the first wrong read, the node that answered it, and the last write to that key which was acknowledged before it.
+      - do: Look up the term and the role of that node at that time, and whether it had started again.
+    decide:
+      - see: The node took itself for the leader, while another led in a higher term.
+        is: It answers reads from its own state, without asking a majority.
+        do: Put reads through the log, or confirm the leadership with a majority before each answer.
+      - see: A follower answered.
+        is: It had not applied the write yet.
+        do: Forward the request to the leader, or refuse it.
+      - see: The write is gone after a change of the leader.
+        is: It was acknowledged before a majority had it, or a node with a shorter log was elected.
+        do: Answer only after the commit. Vote only for a candidate whose log is at least as new as your own.
+      - see: The write is gone after a restart.
+        is: The log was only in memory.
+        do: Write each entry to disk before you confirm it.
+    mitigate:
+      - do: Stop the node that gave the wrong answer, and keep its folder and its log.
+      - do: Change the one rule that the table names. Refuse a request only if it can never take effect; otherwise its outcome is unknown.
+    verify:
+      - do: Repeat the failure several times under reads and writes, and check each history for linearizability.
+    after: Reads through the log cost as much as writes. A read index saves the disk write, and keeps the round trip to a majority.
+  gossip-diverges:
+    incident: Your nodes do not converge
+    notice: After a partition has ended, your own nodes still hold different sets or sums.
+    pager: An element that one node acknowledged is missing on another, or the nodes report different sums, long after the last request.
+    first:
+      - do: Read the state of every node twice, some seconds apart. Does the difference shrink?
+      - do: Take one missing element. Find the node that acknowledged it, and each message in which that node sent it.
+    decide:
+      - see: It was sent once, during the failure.
+        is: That message was lost, and nothing repeats it.
+        do: Resend until the peer confirms it, or exchange the whole state at intervals.
+      - see: It is missing only behind a link that failed in one direction.
+        is: The sender took any message of the peer for a confirmation.
+        do: Count an element as delivered only when the peer names it.
+      - see: The sum is too high.
+        is: A repeated message was added twice.
+        do: Keep one count for each node, and merge by the maximum of each.
+      - see: The sum is too low, or an element disappeared.
+        is: A received state replaced the node's own.
+        do: Merge instead. The result must not depend on order or repetition.
+    mitigate:
+      - do: Restart no node that keeps its state only in memory. It may have the only copy of an element.
+      - do: Merge the states of all nodes, and give each node the result.
+    verify:
+      - do: Repeat the partition under requests. Some seconds after the last request, every node returns the same, with all acknowledged elements.
+    after: Count the messages for each request. To send the whole state is simple, and grows with the state; to send differences needs confirmations.
+  concurrent-write-lost:
+    incident: Acknowledged writes vanish in a leaderless store
+    notice: A store without a leader acknowledged a write, and later has another value. No client saw an error.
+    pager: |
+      Usually nothing. Users miss a change, or find an item again that they had removed. Before that, the network was partitioned, two
+      clients wrote one key at the same time, or a clock was wrong.
+    first:
+      - do: Read the key from each replica separately, with the timestamp or the version of each value.
+      - do: Compare the clocks of all machines that stamp writes. With some stores, those are the clients.
+      - do: From the clients' logs, find out whether the later writer had read the earlier value.
+    decide:
+      - see: The lost write began after the surviving one was acknowledged, and has the lower timestamp.
+        is: A clock that is ahead stamped the surviving write.
+        do: Correct that clock. Until its stamps lie in the past, each new write to those keys loses.
+      - see: Neither writer had read the other's value.
+        is: The writes were concurrent, and last-write-wins dropped one.
+        do: Keep both as siblings, or let only one client write that key.
+      - see: The value is a collection, and has the changes of only one side.
+        is: Each client wrote the whole collection back.
+        do: Store one entry for each element, or use a set that merges, such as an OR-set.
+      - see: One replica still has the write, with the highest version.
+        is: Nothing is lost. The read asked too few replicas.
+        do: Read from all replicas. See `dynamo-quorums`.
+    mitigate:
+      - do: Save the value of each replica before any repair runs. A repair, also that of a read, overwrites the losing value for good.
+      - do: Repeat the lost writes from the clients' logs, each after a new read of its key.
+    verify:
+      - do: Write a test key through each node in turn, and read it from all replicas after each write. Every read returns the last value.
+    after: Alert on the offset of each clock. Correct clocks do not help concurrent writes, so choose a merge rule for each kind of value.

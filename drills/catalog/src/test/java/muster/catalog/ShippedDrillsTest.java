@@ -36,7 +36,7 @@ class ShippedDrillsTest {
     }
 
     static Stream<Path> withVariants() {
-        return onServers()
+        return shipped().stream()
                 .filter(file -> DrillReader.read(file).drill().workload().program() instanceof ComparedProgram);
     }
 

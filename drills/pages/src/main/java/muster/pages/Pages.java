@@ -24,7 +24,7 @@ public final class Pages {
     private Pages() {}
 
     /**
-     * Writes {@code report.json}, {@code report.md}, {@code report.html}, {@code junit.xml}, and for real servers
+     * Writes {@code report.json}, {@code report.md}, {@code report.html}, {@code junit.xml}, and if the drill has a runbook,
      * {@code runbook.md} and {@code adr.md}.
      *
      * @return the files, in this order
@@ -37,7 +37,7 @@ public final class Pages {
                 PageFile.put(folder.report("md"), MarkdownPage.of(view)),
                 PageFile.put(folder.report("html"), WebPage.of(report, view)),
                 PageFile.put(folder.junit(), JunitFile.of(report))));
-        if (!report.drill().onProgram()) {
+        if (report.drill().hasRunbook()) {
             files.add(PageFile.put(folder.runbook(), RunbookPage.of(report)));
             files.add(PageFile.put(folder.decision(), DecisionRecord.of(report)));
         }

@@ -69,9 +69,13 @@ public record Drill(
                 DrillDecision.acceptance(title).measuredBy(name));
     }
 
-    /** True if its members are the user's own program. It then has no runbook and supports no operator's decision. */
+    /** True if its members are the user's own program. */
     public boolean onProgram() {
         return StoreKind.of(store).program();
+    }
+
+    public boolean hasRunbook() {
+        return !runbook.equals(Runbook.NONE);
     }
 
     /** The total length of its fixed time windows, without the time that it waits for conditions. */

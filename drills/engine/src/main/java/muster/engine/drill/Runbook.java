@@ -2,6 +2,7 @@ package muster.engine.drill;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import muster.engine.json.DeprecatedField;
 
 /**
@@ -32,7 +33,7 @@ public record Runbook(
         verify = List.copyOf(verify);
     }
 
-    /** The runbook of a drill on the user's own program, for which nobody is on call. */
+    /** Stands for the runbook of a drill that has none. Only a drill on a program may lack it. */
     public static final Runbook NONE = new Runbook("", List.of(), List.of(), List.of(), List.of(), "");
 
     /** Creates a runbook whose page has the name and the title of its drill. */
@@ -67,6 +68,13 @@ public record Runbook(
                 List.of(),
                 List.of(new RunbookStep(verify)),
                 "");
+    }
+
+    /** True if one of its steps has a command. */
+    public boolean hasCommands() {
+        return Stream.of(first, mitigate, verify)
+                .flatMap(List::stream)
+                .anyMatch(step -> !step.command().isEmpty());
     }
 
     /** Returns a copy in which each text and each command is changed. */

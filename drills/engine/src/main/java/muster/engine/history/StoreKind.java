@@ -7,20 +7,42 @@ import java.util.Set;
  * that needs a capability which the store lacks is undecided.
  */
 public enum StoreKind {
-    ETCD("etcd", "etcd", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION),
+    ETCD(
+            "etcd",
+            "etcd",
+            "An etcd cluster.",
+            Terminology.RAFT,
+            Leader.ELECTED,
+            Capability.READ_BACK,
+            Capability.PREDICTION),
     POSTGRES(
             "postgres",
             "PostgreSQL",
+            "A PostgreSQL primary and its standbys.",
             Terminology.POSTGRES,
             Leader.PROMOTED,
             Capability.READ_BACK,
             Capability.PREDICTION),
     KUBERNETES(
-            "kubernetes", "kubernetes", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION),
-    K3S_PODS("k3s-pods", "k3s-pods", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION),
+            "kubernetes",
+            "kubernetes",
+            "The API servers of a K3s cluster; clients read and write ConfigMaps.",
+            Terminology.RAFT,
+            Leader.ELECTED,
+            Capability.READ_BACK,
+            Capability.PREDICTION),
+    K3S_PODS(
+            "k3s-pods",
+            "k3s-pods",
+            "As kubernetes; a local read asks a pod on the server's node instead.",
+            Terminology.RAFT,
+            Leader.ELECTED,
+            Capability.READ_BACK,
+            Capability.PREDICTION),
     K3S_SCHEDULER(
             "k3s-scheduler",
             "k3s-scheduler",
+            "The API servers of a K3s cluster; a write schedules a pod. The leader is the holder of the scheduler's lease.",
             Terminology.SCHEDULER,
             Leader.LEASED,
             Capability.READ_BACK,
@@ -28,19 +50,32 @@ public enum StoreKind {
     K3S_CONTROLLERS(
             "k3s-controllers",
             "k3s-controllers",
+            "The API servers of a K3s cluster; a write creates an empty ReplicaSet and waits for its controller. The leader is the holder of the controller manager's lease.",
             Terminology.CONTROLLERS,
             Leader.LEASED,
             Capability.READ_BACK,
             Capability.PREDICTION),
 
     /** A program that speaks Maelstrom's protocol, and has no leader. */
-    NODES("nodes", "nodes", Terminology.PEERS, Leader.NONE, Capability.PROGRAM),
+    NODES(
+            "nodes",
+            "nodes",
+            "Your own program of Maelstrom's protocol, without a leader.",
+            Terminology.PEERS,
+            Leader.NONE,
+            Capability.PROGRAM),
 
     /** A program that speaks Maelstrom's protocol, and may show an elected leader in its messages. */
-    RAFT_NODES("raft-nodes", "raft-nodes", Terminology.RAFT_NODES, Leader.ELECTED, Capability.PROGRAM),
+    RAFT_NODES(
+            "raft-nodes",
+            "raft-nodes",
+            "Your own program of Maelstrom's protocol, which elects a leader.",
+            Terminology.RAFT_NODES,
+            Leader.ELECTED,
+            Capability.PROGRAM),
 
     /** A store that this version does not know, in the files of a run. They are shown as they are, with Raft's terms. */
-    UNKNOWN("", "", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION);
+    UNKNOWN("", "", "", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION);
 
     /** The start of the version of a program that is Muster's own, and not the user's. */
     public static final String REFERENCE = "Muster's reference ";
@@ -69,6 +104,7 @@ public enum StoreKind {
 
     private final String id;
     private final String product;
+    private final String summary;
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Terminology terms;
@@ -78,9 +114,10 @@ public enum StoreKind {
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
     private final Set<Capability> capabilities;
 
-    StoreKind(String id, String product, Terminology terms, Leader leader, Capability... capabilities) {
+    StoreKind(String id, String product, String summary, Terminology terms, Leader leader, Capability... capabilities) {
         this.id = id;
         this.product = product;
+        this.summary = summary;
         this.terms = terms;
         this.leader = leader;
         this.capabilities = Set.of(capabilities);
@@ -104,6 +141,11 @@ public enum StoreKind {
     /** Its name in a sentence, such as "PostgreSQL". */
     public String product() {
         return product;
+    }
+
+    /** What it is, for the author of a drill. */
+    public String summary() {
+        return summary;
     }
 
     public Terminology terms() {

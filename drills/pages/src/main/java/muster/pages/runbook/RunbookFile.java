@@ -124,6 +124,9 @@ public final class RunbookFile {
 
     private static String status(Drill drill, SiteKind kind, RunbookRecording recording) {
         String site = "For %s.".formatted(kind.title(drill));
+        if (drill.onProgram()) {
+            return site;
+        }
         if (!recording.exists()) {
             return "%s **Not run:** no command on this page has been executed on such a site. Try the read-only commands before you need them."
                     .formatted(site);

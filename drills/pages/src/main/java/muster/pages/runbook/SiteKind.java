@@ -18,11 +18,17 @@ public enum SiteKind {
 
     /** Returns the kind of site for which a drill's page is useful to most operators. */
     public static SiteKind defaultFor(Drill drill) {
+        if (drill.onProgram()) {
+            return lab;
+        }
         return drill.store().equals("postgres") && !needsKubernetes(drill) ? hosts : k3s;
     }
 
     /** Returns the kinds of site on which a drill's failure can happen. */
     public static Set<SiteKind> of(Drill drill) {
+        if (drill.onProgram()) {
+            return EnumSet.of(lab);
+        }
         return needsKubernetes(drill) ? EnumSet.of(k3s) : EnumSet.allOf(SiteKind.class);
     }
 
@@ -44,7 +50,7 @@ public enum SiteKind {
         return switch (this) {
             case k3s -> postgres ? "PostgreSQL in pods" : "K3s servers with embedded etcd";
             case hosts -> postgres ? "hosts with Debian's PostgreSQL" : "hosts with systemd and Debian's etcd";
-            case lab -> "the lab";
+            case lab -> drill.onProgram() ? "any program of this kind; no step has a command" : "the lab";
         };
     }
 

@@ -51,7 +51,7 @@ final class MethodSection {
                 "chronicle",
                 "What happened, in order",
                 List.of(new PageBlock.CollapsedTable(JournalSection.of(report)))));
-        if (!report.drill().onProgram() && !advice().isEmpty()) {
+        if (report.drill().hasRunbook() && !advice().isEmpty()) {
             sections.add(new Section("runbook", "In a real incident", advice()));
         }
         sections.add(new Section("run", "What was run", run()));
