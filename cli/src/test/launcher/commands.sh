@@ -102,6 +102,8 @@ for store in etcd postgres; do
     muster observe --throughput --store "$store" -o json
     check "the throughput of $store is measured" all 'ended 0' 'printed "Throughput: at least [1-9].* writes per second"' no_lab
 done
+muster adr dynamo-quorums --run
+check "a record is written from a run of the reference nodes" all 'ended 0' 'grep -q "R = 2, W = 2" "$MUSTER_STATE_HOME"/*/0*.md' no_lab
 muster observe --throughput --site home
 check "no site is overloaded" all 'ended 64' 'on_stderr "cannot be"'
 

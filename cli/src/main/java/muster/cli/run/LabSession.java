@@ -4,12 +4,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.lab.Lab;
-import muster.lab.LabSite;
+import muster.lab.LabService;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
 import muster.sites.LabProgram;
@@ -91,7 +92,14 @@ public final class LabSession {
      */
     public int with(LabSpec spec, SessionAction<Lab> action) throws InterruptedException {
         Preflight.require(context.sites());
-        return use(enter(() -> spec, LabSite.STORES.stream().filter(spec::has).collect(Collectors.toSet())), action);
+        return use(
+                enter(
+                        () -> spec,
+                        Stream.of(LabService.values())
+                                .map(LabService::store)
+                                .filter(spec::has)
+                                .collect(Collectors.toSet())),
+                action);
     }
 
     private Lab enter(Supplier<LabSpec> spec, Set<String> stores) throws InterruptedException {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.flags.MetricsFlags;
+import muster.cli.flags.ProgramFlags;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.screen.Paragraph;
 import muster.engine.drill.Drill;
@@ -16,9 +17,11 @@ import muster.engine.fault.DiskFull;
 import muster.engine.report.Findings;
 import muster.lab.DiskLimit;
 import muster.lab.Lab;
+import muster.lab.LabService;
 import muster.lab.LabSite;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
+import muster.sites.LabProgram;
 import muster.sites.OpenCluster;
 import muster.study.comparison.NeededRun;
 
@@ -54,8 +57,15 @@ public final class RunSeries {
             return Exit.OK;
         }
         List<Planned> runs = needed.stream().map(this::plan).toList();
-        LabSpec servers =
-                new LabSpec(uses(runs, LabSite.ETCD) ? 3 : 0, TimerProfile.STOCK, uses(runs, LabSite.POSTGRES) ? 2 : 0);
+        LabSpec servers = new LabSpec(
+                uses(runs, LabSite.ETCD) ? 3 : 0,
+                TimerProfile.STOCK,
+                uses(runs, LabSite.POSTGRES) ? 2 : 0,
+                null,
+                false,
+                runs.stream().anyMatch(run -> run.drill().onProgram())
+                        ? LabSpec.of(LabService.NODES).nodes()
+                        : null);
         LabSpec spec = runs.stream().anyMatch(Planned::fillsDisk) ? servers.with(DiskLimit.USUAL) : servers;
         return new LabSession(context, false).with(spec, lab -> runAll(runs, lab));
     }
@@ -110,7 +120,7 @@ public final class RunSeries {
                     "The lab that is up has no disk limit. After \"muster lab down\", this command starts one that has.");
             return Exit.UNDECIDED;
         }
-        try (OpenCluster cluster = context.sites().drillCluster(run.drill().store())) {
+        try (OpenCluster cluster = open(run.drill(), lab)) {
             BlastRadiusConfirmation confirmed =
                     new BlastRadiusConfirmation(context, cluster.site().name());
             Findings findings = new DrillCommandRunner(context, false, confirmed, new MetricsFlags(), steadiness)
@@ -125,6 +135,14 @@ public final class RunSeries {
             note("skipped", "%s\nNext: %s".formatted(e.getMessage(), e.remedy()));
             return Exit.UNDECIDED;
         }
+    }
+
+    /** A drill on a program runs Muster's reference nodes. */
+    private OpenCluster open(Drill drill, Lab lab) throws InterruptedException {
+        Optional<LabProgram> program = new ProgramFlags().choose(context, drill);
+        return program.isPresent()
+                ? program.get().open(lab, drill.store())
+                : context.sites().drillCluster(drill.store());
     }
 
     private void note(String label, String text) {
