@@ -2,8 +2,17 @@ package muster.pages.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import muster.engine.drill.DecisionOption;
+import muster.engine.drill.DrillDecision;
+import muster.engine.json.Json;
+import muster.engine.report.JudgedRun;
+import muster.engine.workload.VariantComparison;
+import muster.engine.workload.VariantResult;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +33,40 @@ class MeasuredOptionTest {
 
         assertThat(MeasuredOption.command(option, "another-drill", site).text())
                 .isEqualTo("muster run %s %s".formatted(drill, options));
+    }
+
+    @Test
+    void undecidedVariant_isShownWithItsReasonAndWithoutACount() throws IOException {
+        List<DecisionOption> options = Stream.of("wrong", "right")
+                .map(variant -> new DecisionOption(variant, List.of(), 0, "", "", "", "", false, variant))
+                .toList();
+        DrillDecision decision = new DrillDecision("Which?", options).measuredBy("etcd-leader-kill");
+        String variants = Json.write(new VariantComparison(
+                "losses", List.of(result("wrong", 7, null), result("right", 0, "the fault did not reach it"))));
+        JudgedRun run =
+                TimerRuns.on("2026-12-20", "\"facts\" : {", "\"variants\" : %s, \"facts\" : {".formatted(variants));
+
+        EvidenceTable table = new EvidenceTable(
+                DecisionBasis.of(List.of(new DecisionBasis.DecidingRun(run, decision))), OptionFigure.Kind.ANOMALIES);
+
+        assertThat(table.rows())
+                .flatExtracting(EvidenceTable.OptionCells::cells)
+                .containsExactly(
+                        "[7][1]; in that run, 7 were lost", "[undecided][1]; in that run, the fault did not reach it");
+    }
+
+    private static VariantResult result(String variant, int anomalies, @Nullable String undecided) {
+        return new VariantResult(
+                variant,
+                variant,
+                anomalies > 0,
+                "",
+                anomalies,
+                undecided,
+                anomalies + " were lost",
+                List.of(),
+                List.of(),
+                null,
+                List.of());
     }
 }
