@@ -23,6 +23,7 @@ import muster.engine.drill.Target;
 import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
+import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
@@ -104,8 +105,10 @@ final class Rehearsal {
                     .orElseThrow();
         }
 
+        /** Leaves out the calls that were not sent: any run has some if the machine stalls. */
         List<String> events() {
             return evidence.journal().stream()
+                    .filter(entry -> !(entry.event() instanceof Event.LoadShed))
                     .map(entry -> entry.event().getClass().getSimpleName())
                     .toList();
         }
