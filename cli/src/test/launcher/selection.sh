@@ -3,10 +3,10 @@
 
 # Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text.
 stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
-build|quick|9||compile with Error Prone and NullAway; format
-unit|quick|9||Java tests without servers
-contracts|quick|3|contract|contracts of stores and sites on real servers
-smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
+build|quick|5||compile with Error Prone and NullAway; format
+unit|quick|7||Java tests without servers
+contracts|quick|2|contract|contracts of stores and sites on real servers
+smoke|quick|1||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
 servers|full|15|servers|Java tests on real servers
 hosts|full|6|hosts|runbooks on Debian hosts under systemd
