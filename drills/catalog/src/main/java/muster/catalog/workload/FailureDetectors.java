@@ -109,8 +109,8 @@ record FailureDetectors() implements ComparedProgram {
                 .forEach(each -> result.show(
                         each.poll(), each.poll().endpoint(), "suspects %s, which runs".formatted(each.peer())));
         return result.figure(anomaly(), wrong.size())
-                .figure("median time to suspect a dead node", time)
-                .figure("shortest to longest", range(times))
+                .figure("time to suspect a dead node", time)
+                .figure("the times behind that median", range(times))
                 .undecidedIf(times.length == 0, "no dead node was suspected")
                 .build(
                         wrong.size(),
