@@ -35,6 +35,7 @@ test_lab_k3s() {
         count "other users of this machine read none of its files" lab_k3s_closed
         count "a second up finds it" lab_k3s_found
         count "no other lab comes up beside it" lab_k3s_refuses_another
+        count "a drill is refused without a snapshot, and the printed command saves one" lab_k3s_snapshot
         count "a drill on it holds" lab_k3s_drill
         count "its down leaves no process, group of processes, link, mount, site or folder" lab_k3s_leaves_nothing
     } >"$lab_k3s_log"
@@ -79,6 +80,14 @@ lab_k3s_closed() {
 }
 
 lab_k3s_found() { lab_k3s_up 2>"$lab_k3s_state/found" && grep -q 'is already up' "$lab_k3s_state/found"; }
+
+lab_k3s_snapshot() {
+    lab_k3s run etcd-leader-kill --site lab-k3s --confirm lab-k3s 2>"$lab_k3s_state/refused"
+    [ $? = 3 ] || return 1
+    cat "$lab_k3s_state/refused"
+    save=$(sed -n 's/^.*next: on n1, as root: //p' "$lab_k3s_state/refused")
+    [ -n "$save" ] && ssh -n -F "$lab_k3s_state/lab-k3s/ssh_config" n1 "$save"
+}
 
 # On a busy machine, pauses of Muster itself can make a check undecided: then the drill gets a second try.
 lab_k3s_drill() {
