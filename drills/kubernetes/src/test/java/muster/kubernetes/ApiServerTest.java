@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Objects;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
+import muster.kubernetes.doctor.SnapshotListing;
 import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,5 +190,15 @@ final class ApiServerTest {
                         file.formatted("s3://b/failed", false, 3)));
         assertThat(server.newestSnapshot())
                 .contains(new ListedSnapshot("s3://b/new", "n1", Instant.parse("2026-01-02T00:00:00Z")));
+    }
+
+    @Test
+    void serverErrorInTheListOfSnapshots_isKeptAsItsFailure() {
+        api.says("/apis/k3s.cattle.io/v1/etcdsnapshotfiles", 500, "{}");
+
+        SnapshotListing listing = SnapshotListing.read(server);
+
+        assertThat(listing.newest()).isNull();
+        assertThat(listing.failure()).contains("etcd snapshots", "500");
     }
 }

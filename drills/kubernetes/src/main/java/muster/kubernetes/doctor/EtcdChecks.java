@@ -123,7 +123,11 @@ final class EtcdChecks {
 
     /** A recovery reads a snapshot from a server's own directory, so one in S3 or in another directory is only named. */
     private String elsewhere() {
-        ListedSnapshot listed = examined.listedSnapshot();
+        SnapshotListing listing = examined.snapshotListing();
+        if (listing.failure() != null) {
+            return "; K3s's own list was not read: " + listing.failure();
+        }
+        ListedSnapshot listed = listing.newest();
         return listed != null && new NewestSnapshot(listed.node(), Duration.between(listed.taken(), now)).fresh()
                 ? "; K3s lists a recent one of %s at %s, but a drill needs one in a server's snapshot directory"
                         .formatted(listed.node(), listed.location())

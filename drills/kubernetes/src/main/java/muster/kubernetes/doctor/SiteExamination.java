@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import muster.engine.run.ClusterStatus;
-import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.Permission;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures why the checkup of a node failed, by node name
  * @param granted whether each permission is granted; empty if no API server responded
  * @param namespace why the namespace for the workload cannot be used; null if it can be used, or if this is unknown
- * @param listedSnapshot the newest etcd snapshot that K3s lists; null if it lists none
+ * @param snapshotListing the etcd snapshots that K3s lists
  */
 public record SiteExamination(
         SiteSnapshot snapshot,
@@ -33,7 +32,7 @@ public record SiteExamination(
         Map<String, String> failures,
         Map<Permission, Boolean> granted,
         @Nullable String namespace,
-        @Nullable ListedSnapshot listedSnapshot) {
+        SnapshotListing snapshotListing) {
 
     /** Copies the collections and sorts the maps with node names. */
     public SiteExamination {

@@ -40,7 +40,7 @@ final class SiteDoctorTest {
     private Quorum quorum = new Quorum(3, 3);
     private @Nullable String access = "ssh";
     private @Nullable String namespace;
-    private @Nullable ListedSnapshot listedSnapshot;
+    private SnapshotListing listing = SnapshotListing.EMPTY;
     private long ahead;
     private boolean api = true;
 
@@ -116,8 +116,7 @@ final class SiteDoctorTest {
                 List.of(),
                 List.of());
         return SiteDoctor.judge(
-                new SiteExamination(
-                        snapshot, access, etcd, listed, checkups, closed, granted, namespace, listedSnapshot),
+                new SiteExamination(snapshot, access, etcd, listed, checkups, closed, granted, namespace, listing),
                 NOW);
     }
 
@@ -281,10 +280,21 @@ final class SiteDoctorTest {
     @Test
     void snapshotThatK3sListsElsewhere_isNamedButDoesNotCount() {
         checkups.replaceAll((node, each) -> new NodeCheckup(0, List.of(), 0, 50L, 100L, null));
-        listedSnapshot = new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(2)));
+        listing =
+                new SnapshotListing(new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(2))), null);
         unwell("etcd", "snapshot", "K3s lists a recent one of n2 at s3://backups/one", "k3s etcd-snapshot save");
 
-        listedSnapshot = new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(25)));
+        listing = new SnapshotListing(
+                new ListedSnapshot("s3://backups/one", "n2", NOW.minus(Duration.ofHours(25))), null);
         assertThat(judge().toString()).doesNotContain("s3://");
+    }
+
+    @Test
+    void unreadListOfSnapshots_isNamedOnlyIfNoServerHasOne() {
+        listing = new SnapshotListing(null, "status 500");
+        assertThat(judge()).allMatch(SiteFinding::met);
+
+        checkups.replaceAll((node, each) -> new NodeCheckup(0, List.of(), 0, 50L, 100L, null));
+        unwell("etcd", "snapshot", "K3s's own list was not read: status 500", "k3s etcd-snapshot save");
     }
 }

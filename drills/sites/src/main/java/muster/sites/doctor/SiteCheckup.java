@@ -8,13 +8,13 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.kubernetes.ApiServer;
 import muster.kubernetes.ClusterFacts;
-import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.Permission;
 import muster.kubernetes.doctor.NodeCheckup;
 import muster.kubernetes.doctor.SiteDoctor;
 import muster.kubernetes.doctor.SiteExamination;
 import muster.kubernetes.doctor.SiteFinding;
+import muster.kubernetes.doctor.SnapshotListing;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.NodeSurvey;
 import muster.kubernetes.status.SiteSnapshot;
@@ -50,7 +50,17 @@ public final class SiteCheckup {
                 }
             }
             Map<Permission, Boolean> granted = new LinkedHashMap<>();
-            String namespace = ask(snapshot.api(), granted);
+            String namespace = null;
+            SnapshotListing listing = SnapshotListing.EMPTY;
+            ClusterFacts facts = snapshot.api();
+            if (facts != null) {
+                try (ApiServer api = ApiServer.of(cluster.kubeconfig(), facts.server())) {
+                    listing = SnapshotListing.read(api);
+                    namespace = ask(api, granted);
+                } catch (UserException e) {
+                    namespace = String.valueOf(e.getMessage());
+                }
+            }
             SiteExamination examined = new SiteExamination(
                     snapshot,
                     access == null ? null : access.id(),
@@ -60,7 +70,7 @@ public final class SiteCheckup {
                     failures,
                     granted,
                     namespace,
-                    listedSnapshot(snapshot.api()));
+                    listing);
             return SiteDoctor.judge(examined, Instant.now());
         }
     }
@@ -92,28 +102,11 @@ public final class SiteCheckup {
     }
 
     /** Collects the granted permissions. Returns why the workload's namespace cannot be used; null if it can. */
-    private @Nullable String ask(@Nullable ClusterFacts facts, Map<Permission, Boolean> granted) {
-        if (facts == null) {
-            return null;
+    private static @Nullable String ask(ApiServer api, Map<Permission, Boolean> granted) {
+        for (List<Permission> each : List.of(
+                Permission.READ_ONLY, Permission.DRILL, Permission.ENTER, Permission.PODS, Permission.SWITCHOVER)) {
+            each.forEach(one -> granted.put(one, api.may(one.verb(), one.group(), one.resource(), one.namespace())));
         }
-        try (ApiServer api = ApiServer.of(cluster.kubeconfig(), facts.server())) {
-            for (List<Permission> each : List.of(
-                    Permission.READ_ONLY, Permission.DRILL, Permission.ENTER, Permission.PODS, Permission.SWITCHOVER)) {
-                each.forEach(
-                        one -> granted.put(one, api.may(one.verb(), one.group(), one.resource(), one.namespace())));
-            }
-            return api.hasNamespace(Permission.WORKLOAD) ? null : "there is no namespace " + Permission.WORKLOAD;
-        } catch (UserException e) {
-            return String.valueOf(e.getMessage());
-        }
-    }
-
-    private @Nullable ListedSnapshot listedSnapshot(@Nullable ClusterFacts facts) {
-        if (facts == null) {
-            return null;
-        }
-        try (ApiServer api = ApiServer.of(cluster.kubeconfig(), facts.server())) {
-            return api.newestSnapshot().orElse(null);
-        }
+        return api.hasNamespace(Permission.WORKLOAD) ? null : "there is no namespace " + Permission.WORKLOAD;
     }
 }
