@@ -284,6 +284,10 @@ class RunnerTest {
         assertThat(Ledger.openIn(rehearsal.state().ledger()))
                 .singleElement()
                 .satisfies(intent -> assertThat(intent.recover()).isEqualTo("heal m1"));
+        assertThat(run.evidence().events(Event.StepEnded.class))
+                .extracting(Event.StepEnded::text)
+                .contains("m1 NOT recovered")
+                .doesNotContain("m1 recovered");
     }
 
     @Test
