@@ -4,7 +4,8 @@
 #
 #   cli/bench/planted-bugs.sh [ROUNDS [CASE...]]      a case is a drill, "ring", a bug below, or "starters"; default: 20 rounds of all
 #
-# Exits with 1 unless each reference passed every round, and each bug was named in 19 of 20.
+# Exits with 1 unless each reference passed every round, and each bug was named in 19 of 20. The output and the folder of each other run stay
+# in cli/target/planted-bugs. Each call has its own lab, so that several can run at once.
 set -u
 rounds=${1:-20}
 case $rounds in '' | 0* | *[!0-9]*)
@@ -22,6 +23,12 @@ bugs="'${JAVA_HOME:+$JAVA_HOME/bin/}java' -XX:TieredStopAtLevel=1 -XX:+UseSerial
 bugs="$bugs -cp '$tree/drills/nodes/target/test-classes:$tree/cli/target/muster.jar' muster.nodes.PlantedBugs"
 result=0
 
+# keep FOLDER: saves the output of the last command, and its run if it made one.
+keep() {
+    rm -rf "$1" && mkdir -p "$1" && cp "$scratch/out" "$1/"
+    [ ! -d "$MUSTER_STATE_HOME/runs" ] || cp -r "$MUSTER_STATE_HOME/runs/." "$1/"
+}
+
 # count NAME ROUNDS EXIT TEXT WORD...: counts the runs of Muster that end with this exit code, and print this text.
 count() {
     name=$1 total=$2 wanted=$3 text=$4 found=0
@@ -34,7 +41,9 @@ count() {
         else
             echo "$name, round $round: exit $code" >&2
             grep -m 1 '"sentence"' "$scratch/out" >&2 || tail -n 3 "$scratch/out" >&2
+            keep "$tree/cli/target/planted-bugs/$name-$round"
         fi
+        rm -rf "$MUSTER_STATE_HOME"/runs/*
     done
     echo "$name: $found of $total"
     [ "$((found + wanted * (total / 20)))" -ge "$total" ] || result=1
@@ -65,7 +74,7 @@ starters() {
 
 [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring \
     votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks starters
-"$tree/muster" lab up --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }
+"$tree/muster" lab up --etcd 0 --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }
 for each; do
     each=$(basename "$each" .yaml)
     case $each in
