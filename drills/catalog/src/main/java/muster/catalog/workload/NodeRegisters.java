@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.IntegerShape;
 import muster.catalog.shape.QuantityFormat;
@@ -126,6 +127,9 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
 
     /** The check {@link Linearizable}, with the likely cause of a violation. */
     record RegistersLinearizable() implements WorkloadCheck {
+        private static final String CUT_OFF =
+                "A node serves reads while it is cut off: confirm with a majority that it still leads before it answers. ";
+
         @Override
         public String id() {
             return new Linearizable().id();
@@ -161,18 +165,17 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
                             new Evidence(evidence.facts(), evidence.journal(), calls, List.of(), List.of(), List.of()));
         }
 
-        /** Names a cause if the history holds without the reads that it would explain. */
+        /**
+         * Names a cause if the history holds without the reads that it would explain. A deposed leader also serves reads just after its fault,
+         * so the reads during the fault are named as well if they are stale by themselves.
+         */
         private static String cause(Evidence evidence, NodeTrace trace, List<Operation> calls) {
             List<FaultPeriod> faults = FaultPeriod.of(evidence);
             if (holdsWithout(
                     evidence,
                     calls,
-                    read -> faults.stream()
-                            .anyMatch(fault -> fault.removesMembers()
-                                    && !fault.fault().equals("kill")
-                                    && fault.members().contains(read.endpoint())
-                                    && fault.overlaps(read.sentNanos(), read.doneNanos())))) {
-                return "A node serves reads while it is cut off: confirm with a majority that it still leads before it answers. ";
+                    read -> cuts(faults, read).anyMatch(fault -> fault.overlaps(read.sentNanos(), read.doneNanos())))) {
+                return CUT_OFF;
             }
             long restart = trace.restarts().stream()
                     .mapToLong(NodeEvent::atNanos)
@@ -182,9 +185,20 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
                 return "The program keeps nothing on disk, so a restart lost acknowledged writes. ";
             }
             long first = faults.stream().mapToLong(FaultPeriod::fromNanos).min().orElse(Long.MAX_VALUE);
-            return holdsWithout(evidence, calls, read -> read.doneNanos() > first)
-                    ? ""
-                    : "The nodes do not act as one copy, even without a fault. ";
+            if (!holdsWithout(evidence, calls, read -> read.doneNanos() > first)) {
+                return "The nodes do not act as one copy, even without a fault. ";
+            }
+            Predicate<Operation> whileCutOff = read -> cuts(faults, read)
+                    .anyMatch(fault -> fault.fromNanos() <= read.sentNanos() && read.doneNanos() <= fault.untilNanos());
+            return holdsWithout(evidence, calls, whileCutOff.negate()) ? "" : CUT_OFF;
+        }
+
+        /** Returns the faults that parted the node of a call from the others, and left it its memory. */
+        private static Stream<FaultPeriod> cuts(List<FaultPeriod> faults, Operation call) {
+            return faults.stream()
+                    .filter(fault -> fault.removesMembers()
+                            && !fault.fault().equals("kill")
+                            && fault.members().contains(call.endpoint()));
         }
 
         /** A compare-and-set reads too; without its condition it is a write that may or may not have happened. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.check.Verdict;
+import muster.engine.history.Event;
 import muster.engine.history.EvidenceBuilder;
+import muster.engine.history.Interval;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -57,6 +59,24 @@ class NodeWorkloadsTest {
         call("m2", "read", "1", ok(read));
 
         assertThat(judge(new NodeRegisters(1, Duration.ofSeconds(15))).id()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, true", "1, 1, true", "2, 1, false"})
+    void staleRead_isBlamedOnTheCutOnlyIfOneLiesWithinIt(String during, String after, boolean blamed) {
+        call("m1", "write", "1 1", ok(null));
+        run.event(1_500, new Event.FaultIntended(1, "isolate", "m1", "n1", "heal"));
+        run.event(1_502, new Event.FaultInjected(1, new Interval(1_500_000_000, 1_502_000_000)));
+        call("m2", "write", "1 2", ok(null));
+        call("m1", "read", "1", ok(during));
+        run.recovered(1, 3_500);
+        call("m1", "read", "1", ok(after));
+
+        assertThat(judge(new NodeRegisters(1, Duration.ofSeconds(15))))
+                .isInstanceOfSatisfying(
+                        Verdict.Broken.class,
+                        broken -> assertThat(broken.why().contains("serves reads while it is cut off"))
+                                .isEqualTo(blamed));
     }
 
     @Test
