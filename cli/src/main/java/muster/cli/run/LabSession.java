@@ -69,11 +69,13 @@ public final class LabSession {
             throws InterruptedException {
         Lab lab = enter(() -> flags.spec(drill), Set.of(drill.store()));
         flags.refuseOther(lab.facts().spec());
-        return use(
-                lab,
-                _ -> action.run(() -> program.isPresent()
-                        ? program.get().open(lab, drill.store())
-                        : context.sites().drillCluster(drill.store())));
+        return use(lab, _ -> action.run(() -> open(lab, drill, program)));
+    }
+
+    OpenCluster open(Lab lab, Drill drill, Optional<LabProgram> program) throws InterruptedException {
+        return program.isPresent()
+                ? program.get().open(lab, drill.store())
+                : context.sites().drillCluster(drill.store());
     }
 
     /**

@@ -21,7 +21,6 @@ import muster.lab.LabService;
 import muster.lab.LabSite;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
-import muster.sites.LabProgram;
 import muster.sites.OpenCluster;
 import muster.study.comparison.NeededRun;
 
@@ -139,10 +138,7 @@ public final class RunSeries {
 
     /** A drill on a program runs Muster's reference nodes. */
     private OpenCluster open(Drill drill, Lab lab) throws InterruptedException {
-        Optional<LabProgram> program = new ProgramFlags().choose(context, drill);
-        return program.isPresent()
-                ? program.get().open(lab, drill.store())
-                : context.sites().drillCluster(drill.store());
+        return new LabSession(context, false).open(lab, drill, new ProgramFlags().choose(context, drill));
     }
 
     private void note(String label, String text) {
