@@ -49,6 +49,16 @@ public record RunFacts(
         return StoreKind.of(store);
     }
 
+    /** Returns what ran on the members, such as "etcd 3.4.23"; for a program, only its name. */
+    public String servers() {
+        return servers(store);
+    }
+
+    /** Like {@link #servers()}, with this name for the store. */
+    public String servers(String name) {
+        return kind().program() ? storeVersion : name + " " + storeVersion;
+    }
+
     /** Returns the facts of the same run for a secondary store. There is no prediction for it. */
     RunFacts ofSecondary(Event.SecondaryStarted watched) {
         return new RunFacts(

@@ -92,7 +92,7 @@ public record ElectionTimes(
         }
         RunFacts facts = evidence.getFirst().facts();
         return new ElectionTimes(
-                facts.kind().program() ? facts.storeVersion() : facts.kind().product() + " " + facts.storeVersion(),
+                facts.servers(facts.kind().product()),
                 facts.members().size(),
                 exit,
                 kills,

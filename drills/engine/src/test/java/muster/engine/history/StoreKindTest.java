@@ -25,4 +25,27 @@ class StoreKindTest {
                 .noneMatch(
                         kind -> kind.has(StoreKind.Capability.READ_BACK) || kind.has(StoreKind.Capability.PREDICTION));
     }
+
+    @Test
+    void program_isNamedWithoutItsStore() {
+        RunFacts etcd = EvidenceBuilder.members(1).build().facts();
+        RunFacts nodes = new RunFacts(
+                etcd.run(),
+                etcd.drill(),
+                etcd.title(),
+                etcd.site(),
+                StoreKind.NODES.id(),
+                "./ring",
+                etcd.musterVersion(),
+                etcd.started(),
+                etcd.members(),
+                etcd.timers(),
+                etcd.prediction(),
+                etcd.arithmetic(),
+                etcd.instrument(),
+                etcd.latencyCaveat());
+
+        assertThat(etcd.servers()).isEqualTo("etcd 3.4.23");
+        assertThat(nodes.servers()).isEqualTo("./ring");
+    }
 }

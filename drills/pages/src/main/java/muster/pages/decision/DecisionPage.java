@@ -143,11 +143,10 @@ final class DecisionPage {
         return "The figures were measured on %s.%s"
                 .formatted(
                         facts.stream()
-                                .map(run -> "%s (%s %s)"
+                                .map(run -> "%s (%s)"
                                         .formatted(
                                                 run.site().equals("lab") ? "Muster's lab" : run.site(),
-                                                Terminology.product(run.store()),
-                                                run.storeVersion()))
+                                                run.servers(Terminology.product(run.store()))))
                                 .distinct()
                                 .collect(Collectors.joining(" and ")),
                         caveats);

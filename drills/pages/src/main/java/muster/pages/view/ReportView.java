@@ -99,11 +99,7 @@ public record ReportView(
         return List.of(
                 new Fact("Drill", facts.drill()),
                 new Fact("Site", members.isEmpty() ? facts.site() : "%s: %s".formatted(facts.site(), members)),
-                new Fact(
-                        "Servers",
-                        facts.kind().program()
-                                ? facts.storeVersion()
-                                : "%s %s".formatted(facts.store(), facts.storeVersion())),
+                new Fact("Servers", facts.servers()),
                 new Fact("Timers", timers(facts)),
                 new Fact("Began", started(facts)),
                 new Fact("Lasted", Quantities.length(findings.endNanos())),
