@@ -18,10 +18,17 @@ maven() {
     shift
     echo "log: $maven_log"
     {
-        mvn -B -ntp -fae -Dstyle.color=never -f "$home/pom.xml" "$@" </dev/null 2>&1
+        MUSTER_VERIFY_RUN=$scratch mvn -B -ntp -fae -Dstyle.color=never -f "$home/pom.xml" "$@" </dev/null 2>&1
         echo $? >"$scratch/maven"
     } | tee "$maven_log" | grep --line-buffered -E '^\[(ERROR|WARNING)|Tests run:.*(in |Skipped: [1-9])|BUILD'
     [ "$(cat "$scratch/maven")" = 0 ]
+}
+
+# leave_labs: ends the labs that this run's Java tests have left, as an interrupted one does. A lab inherits Maven's environment.
+leave_labs() {
+    grep -lszxF "MUSTER_VERIFY_RUN=$scratch" /proc/[0-9]*/environ | cut -d / -f 3 | while read -r pid; do
+        if grep -qsz '/first-process\.sh$' "/proc/$pid/cmdline"; then kill -KILL "$pid" 2>/dev/null; fi
+    done
 }
 
 # Maven does not compile again only because the compiler's options differ. Classes that the launcher has compiled since verify's last build

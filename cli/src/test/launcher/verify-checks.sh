@@ -30,6 +30,10 @@ case $* in
     *' verify') touch "$SMALL/cli/target/muster.jar" "$SMALL/cli/target/classes/Checked.class" && echo BUILD ;;
     *) [ -z "$SUITE" ] || echo "<testsuite name=\"PlainTest\" $SUITE>" >"$SMALL/cli/target/surefire-reports/unit/TEST-PlainTest.xml" ;;
 esac
+if [ -n "${LEFT_LAB:-}" ] && echo "$*" | grep -q " test$"; then
+    setsid sh "$LEFT_LAB" >/dev/null 2>&1 &
+    read -r _ <"$LEFT_LAB.ready"
+fi
 exit "${MAVEN_EXIT:-0}"
 END
 chmod +x "$scratch/bin/mvn"
@@ -78,6 +82,20 @@ verify unit cluster --no-cluster
 check "--no-cluster leaves that stage out, and says so" all 'ended 0' '! printed "== cluster"' 'printed "cluster"'
 MAVEN_EXIT=1 verify build unit
 check "no test runs on a build that failed" all 'ended 1' 'last_line "0 passed, 2 failed"'
+
+# Stands for a lab: it holds a lock until it ends, or until the test closes its input.
+mkdir "$scratch/lab"
+lab="$scratch/lab/first-process.sh"
+mkfifo "$lab.ready" "$lab.input"
+printf '%s\n' 'exec 9>"$0.lock${OTHER:-}" 7<&-' 'flock 9' 'exec 8<"$0.input"' 'echo >"$0.ready"' 'read -r _ <&8' >"$lab"
+exec 7<>"$lab.input"
+OTHER=.other sh "$lab" &
+read -r _ <"$lab.ready"
+export LEFT_LAB="$lab"
+verify unit
+unset LEFT_LAB
+check "a lab that its tests leave is ended, and no other" all 'flock -w 30 "$lab.lock" true' '! flock -n "$lab.lock.other" true'
+exec 7<&-
 
 # The small tree's own scripts have been checked in the real tree.
 (cd "$small" && echo verify && find cli -name '*.sh' -o -name '*.bash') >"$small/cli/src/test/launcher/unchecked-scripts.txt"
