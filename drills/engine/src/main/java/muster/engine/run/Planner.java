@@ -188,7 +188,7 @@ public final class Planner {
                     member.name(),
                     member.node(),
                     inject.holds(),
-                    NodeFault.latest(inject.atMost()),
+                    NodeFault.latest(targets.openAtMost(inject, view)),
                     scripts.inject().text(),
                     scripts.recover().text()));
             if (inject.fault().takesVoter()) {

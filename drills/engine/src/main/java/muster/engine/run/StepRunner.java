@@ -219,7 +219,7 @@ final class StepRunner {
         try {
             List<NodeFault> faults = new ArrayList<>();
             for (Member member : members) {
-                faults.add(nodeFault(inject, member, rest));
+                faults.add(nodeFault(inject, member, rest, targets.openAtMost(inject, view)));
             }
             int first = injections + 1;
             injections += faults.size();
@@ -294,7 +294,7 @@ final class StepRunner {
         return liveStats.view();
     }
 
-    private NodeFault nodeFault(Step.Inject inject, Member member, List<Member> rest) {
+    private NodeFault nodeFault(Step.Inject inject, Member member, List<Member> rest, Duration open) {
         ResolvedFault resolvedFault = inject.fault().resolve(member, rest);
         FaultScripts scripts = injectionContext.site().scripts(resolvedFault);
         return new NodeFault(
@@ -302,14 +302,14 @@ final class StepRunner {
                 member,
                 scripts,
                 injectionContext.site().order(resolvedFault).orElse(null),
-                recoversWithin(inject),
+                recoversWithin(inject, open),
                 inject.fault().downtime(),
                 inject.fault().byHand());
     }
 
     /** Returns the delay of the node's recovery timer. Manual steps get additional time before and after the fault. */
-    private static Duration recoversWithin(Step.Inject inject) {
-        Duration needed = NodeFault.latest(inject.atMost());
+    private static Duration recoversWithin(Step.Inject inject, Duration open) {
+        Duration needed = NodeFault.latest(open);
         return inject.fault().byHand() ? needed.plus(inject.fault().downtime()) : needed;
     }
 

@@ -1,8 +1,10 @@
 package muster.engine.run;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
@@ -14,9 +16,12 @@ import muster.engine.history.Quorum;
  * Resolves the target of a step to members.
  *
  * @param members the voters, in the site's order
- * @param leaderOptional true to let the first member stand in for a leader that is not known
+ * @param program true for the nodes of a program: the first member stands in for a leader that is not known
  */
-record TargetResolver(List<Member> members, boolean leaderOptional) {
+record TargetResolver(List<Member> members, boolean program) {
+
+    /** How long one more injection and its recovery can take on a busy machine, with both verified over slow links. */
+    private static final Duration TURN = Duration.ofSeconds(5);
 
     TargetResolver(List<Member> members) {
         this(members, false);
@@ -62,6 +67,22 @@ record TargetResolver(List<Member> members, boolean leaderOptional) {
                 .toList();
     }
 
+    /**
+     * Returns how long a fault of this step can stay open as planned. Faults are injected and recovered one after the other, so the first
+     * waits for all others. Only a program's many nodes get that time: on servers, a longer timer is a longer outage if Muster dies.
+     */
+    Duration openAtMost(Step.Inject inject, LeadershipView view) {
+        if (!program) {
+            return inject.atMost();
+        }
+        int injections = Step.flatten(List.of(inject))
+                .mapToInt(step -> step instanceof Step.Inject each
+                        ? resolve(each.target(), view).size()
+                        : 0)
+                .sum();
+        return inject.atMost().plus(TURN.multipliedBy(injections - 1));
+    }
+
     private List<Member> leaderFirst(LeadershipView view) {
         Member leader = leader(view);
         List<Member> sorted = new ArrayList<>(members);
@@ -73,7 +94,7 @@ record TargetResolver(List<Member> members, boolean leaderOptional) {
         if (view.leadership() instanceof LeadershipView.AgreedLeader agreed) {
             return named(agreed.leader());
         }
-        if (leaderOptional) {
+        if (program) {
             return members.getFirst();
         }
         throw new UserException(EngineError.NO_LEADER.with(), "muster status");

@@ -352,4 +352,19 @@ class PlannerTest {
                         .faults())
                 .hasSize(3);
     }
+
+    @Test
+    void recoveryTimer_waitsForTheOtherFaultsOnlyOnAProgram() {
+        Step inner = new Step.Inject(new ProcessKill(), new Target.Spared(), Duration.ofSeconds(4), List.of());
+        Step outer = new Step.Inject(
+                new ProcessKill(), new Target.QuorumOfMembers(), Duration.ofSeconds(12), List.of(inner));
+
+        assertThat(planner.plan(drill("raft-nodes", outer), Sights.following("m2", 3))
+                        .faults())
+                .extracting(fault -> fault.recoversWithin().toSeconds())
+                .containsExactly(52L, 52L, 34L);
+        assertThat(planner.plan(drill("etcd", outer), Sights.following("m2", 3)).faults())
+                .extracting(fault -> fault.recoversWithin().toSeconds())
+                .containsExactly(42L, 42L, 34L);
+    }
 }
