@@ -17,9 +17,9 @@ drills|full|14||sample drills at full length, tour, exam, practice
 dashboards|full|1|drills|every panel on the metrics of the sample drills
 commands|full|3||commands on a lab that changes
 recovery|full|8||kill -9 at every step, signals, two runs at once
-cluster|cluster|30|cluster|tests on a K3s cluster
-installations|cluster|28|installation|recoveries and runbooks on both kinds of K3s setup
-lab-k3s|cluster|3||a lab with one K3s server
+cluster|cluster|20|cluster|tests on a K3s cluster
+installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup
+lab-k3s|cluster|2||a lab with one K3s server
 catalog|full|55||every shipped drill once, with shortened times'
 
 # stage_field NAME minutes|text: prints that column of the stage.
