@@ -34,9 +34,11 @@
       <groupId>muster</groupId>
       <artifactId>muster-lab</artifactId>
     </dependency>
+    <!-- Only its StoreDriver is needed, and ServiceLoader finds that. -->
     <dependency>
       <groupId>muster</groupId>
       <artifactId>muster-nodes</artifactId>
+      <scope>runtime</scope>
     </dependency>
 
     <!-- The fakes of nodes. -->

@@ -13,13 +13,13 @@ import muster.cli.flags.ProgramFlags;
 import muster.cli.run.ElectionSeries;
 import muster.cli.run.LabSession;
 import muster.cli.screen.NodeScreen;
+import muster.engine.cluster.StoreDriver;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.report.ElectionTimes;
 import muster.nodes.reference.RaftNode;
 import muster.pages.ChartPage;
-import muster.sites.LabProgram;
 import muster.sites.recovery.Preflight;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,7 +77,7 @@ public final class ElectionsCommand extends MusterCommand {
         ElectionSeries series = new ElectionSeries(context(), program.given() || lab.hasNodes());
         ElectionTimes.Timeouts timeouts = timeouts();
         Drill drill = series.drill(1).drill();
-        Optional<LabProgram> chosen = program.choose(context(), drill);
+        Optional<StoreDriver> chosen = program.choose(context(), drill);
         Preflight.require(sites());
         return new LabSession(context(), false).forRuns(drill, lab, chosen, clusters -> {
             try {

@@ -15,8 +15,8 @@ import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
 import muster.cli.run.SiteSession;
+import muster.engine.cluster.StoreDriver;
 import muster.engine.error.UserException;
-import muster.sites.LabProgram;
 import muster.sites.SiteDrills;
 import muster.sites.recovery.Preflight;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ public final class RunCommand extends MusterCommand {
                 steadiness.apply(context(), held(context().drills().find(drill)));
         DrillCommandRunner drillRunner = new DrillCommandRunner(
                 context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics, steadiness);
-        Optional<LabProgram> chosen = program.choose(context(), sourced.drill());
+        Optional<StoreDriver> chosen = program.choose(context(), sourced.drill());
         if (site != null) {
             SiteDrills.requireServers("run", sourced.drill());
             lab.refuseWith("--site", context().typed());

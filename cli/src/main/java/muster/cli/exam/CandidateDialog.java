@@ -17,7 +17,7 @@ import muster.cli.run.LiveRun;
 import muster.cli.screen.ExamScreen;
 import muster.cli.screen.LiveLine;
 import muster.engine.history.Evidence;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import muster.engine.run.ClusterHealth;
 import muster.study.exam.ExamTask;
 import muster.study.exam.ExamView;
@@ -112,7 +112,7 @@ final class CandidateDialog implements AttendedRun.Activity {
 
     private static Optional<String> missingMember(LiveRun run) {
         return run.views().entrySet().stream()
-                .flatMap(store -> ClusterHealth.problem(store.getValue(), Terminology.of(store.getKey())).stream())
+                .flatMap(store -> ClusterHealth.problem(store.getValue(), StoreKind.of(store.getKey())).stream())
                 .findFirst()
                 .map("Not handed in yet: %s"::formatted);
     }

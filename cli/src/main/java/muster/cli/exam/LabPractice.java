@@ -9,6 +9,7 @@ import muster.cli.run.AttendedRun;
 import muster.cli.screen.PracticeScreen;
 import muster.engine.drill.Observation;
 import muster.lab.Lab;
+import muster.lab.LabService;
 import muster.lab.LabSite;
 import muster.study.exam.Incident;
 import muster.study.exam.PracticeResult;
@@ -97,7 +98,7 @@ public final class LabPractice implements PracticeCluster {
 
     @Override
     public List<String> hints(Incident incident) {
-        return List.of(incident.member().startsWith("m") ? "etcd" : "PostgreSQL", incident.member());
+        return List.of(LabService.ofMember(incident.member()).title(), incident.member());
     }
 
     @Override

@@ -21,7 +21,6 @@ import muster.engine.drill.Observation;
 import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.Evidence;
-import muster.engine.history.Terminology;
 import muster.engine.history.TypedCommand;
 import muster.engine.run.ArmedFaults;
 import muster.engine.run.ClusterHealth;
@@ -110,7 +109,7 @@ public final class SiteExam implements ExamCluster {
 
     private static Optional<String> problemAtEnd(Evidence evidence) {
         return ClusterHealth.problem(
-                LastStatus.atEnd(evidence), Terminology.of(evidence.facts().store()));
+                LastStatus.atEnd(evidence), evidence.facts().kind());
     }
 
     private void requireRecovered() throws InterruptedException {

@@ -16,6 +16,7 @@ import muster.engine.drill.Step;
 import muster.engine.error.Exit;
 import muster.engine.history.Event;
 import muster.engine.history.Interval;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 import muster.lab.LabSite;
 import muster.sites.OpenCluster;
@@ -132,7 +133,6 @@ public final class SitePractice {
                 observed.evidence().events(Event.FaultInjected.class).getFirst().command();
         List<PracticeResult.DebriefLine> debriefLines = new ArrayList<>();
         Findings findings = observed.findings();
-        boolean postgres = findings.facts().store().equals(LabSite.POSTGRES);
         List<Findings.Lane> lanes = new ArrayList<>(findings.lanes());
         findings.secondary().forEach(store -> lanes.addAll(store.lanes()));
         for (Findings.Lane lane : lanes) {
@@ -150,9 +150,12 @@ public final class SitePractice {
                                             lane.member(),
                                             describe(
                                                     period,
-                                                    findings.lanes().contains(lane) && postgres
-                                                            ? "timeline"
-                                                            : "term"))));
+                                                    (findings.lanes().contains(lane)
+                                                                    ? findings.facts()
+                                                                            .kind()
+                                                                    : StoreKind.ETCD)
+                                                            .terms()
+                                                            .term()))));
                 }
                 before = period.state();
             }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.engine.cluster.StoreDriver;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
-import muster.engine.history.StoreKind;
+import muster.nodes.NodeDriver;
 import muster.nodes.program.NodeProgram;
-import muster.sites.LabProgram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -35,14 +35,15 @@ public final class ProgramFlags {
     }
 
     /**
-     * Returns what runs on the nodes of a drill; empty for a drill on servers.
+     * Returns the driver that runs the program of a drill; empty for a drill on servers.
      *
      * @throws UserException if the program does not exist, or the drill runs none
      */
-    public Optional<LabProgram> choose(CliContext context, Drill drill) {
-        if (StoreKind.of(drill.store()).program()) {
-            return Optional.of(new LabProgram(
-                    resolve(context, program, drill.program().orElseThrow().kind()), leaderTypes));
+    public Optional<StoreDriver> choose(CliContext context, Drill drill) {
+        if (drill.onProgram()) {
+            NodeProgram chosen =
+                    resolve(context, program, drill.program().orElseThrow().kind());
+            return Optional.of(new NodeDriver(() -> chosen, leaderTypes));
         }
         if (program != null || !leaderTypes.isEmpty()) {
             throw UserException.usage(CliError.DRILL_WITHOUT_PROGRAM.with(drill.name()), "muster drills --store nodes");

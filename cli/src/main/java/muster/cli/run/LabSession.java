@@ -1,19 +1,15 @@
 package muster.cli.run;
 
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import muster.cli.context.CliContext;
 import muster.cli.flags.LabFlags;
+import muster.engine.cluster.StoreDriver;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.lab.Lab;
 import muster.lab.LabService;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
-import muster.sites.LabProgram;
 import muster.sites.OpenCluster;
 import muster.sites.lab.EphemeralLab;
 import muster.sites.recovery.Preflight;
@@ -54,10 +50,10 @@ public final class LabSession {
         return forDrill(drill, flags, Optional.empty(), action);
     }
 
-    /** Runs the action with a program for the lab's nodes; that is empty for a drill on servers. */
-    public int forDrill(Drill drill, LabFlags flags, Optional<LabProgram> program, SessionAction<OpenCluster> action)
+    /** Runs the action with a driver that has the user's settings; empty for the store's usual one. */
+    public int forDrill(Drill drill, LabFlags flags, Optional<StoreDriver> driver, SessionAction<OpenCluster> action)
             throws InterruptedException {
-        return forRuns(drill, flags, program, clusters -> {
+        return forRuns(drill, flags, driver, clusters -> {
             try (OpenCluster cluster = clusters.open()) {
                 return action.run(cluster);
             }
@@ -65,17 +61,14 @@ public final class LabSession {
     }
 
     /** Like {@link #forDrill}, for an action that opens the cluster once for each of several runs. */
-    public int forRuns(Drill drill, LabFlags flags, Optional<LabProgram> program, SessionAction<ClusterSource> action)
+    public int forRuns(Drill drill, LabFlags flags, Optional<StoreDriver> driver, SessionAction<ClusterSource> action)
             throws InterruptedException {
-        Lab lab = enter(() -> flags.spec(drill), Set.of(drill.store()));
+        Lab lab = new LabUpProgress(context).enter(() -> flags.spec(drill), keep);
+        if (!lab.facts().spec().has(drill.store())) {
+            throw lab.without(drill.store());
+        }
         flags.refuseOther(lab.facts().spec());
-        return use(lab, _ -> action.run(() -> open(lab, drill, program)));
-    }
-
-    OpenCluster open(Lab lab, Drill drill, Optional<LabProgram> program) throws InterruptedException {
-        return program.isPresent()
-                ? program.get().open(lab, drill.store())
-                : context.sites().drillCluster(drill.store());
+        return use(lab, _ -> action.run(() -> context.sites().drillCluster(drill.store(), driver)));
     }
 
     /**
@@ -94,24 +87,13 @@ public final class LabSession {
      */
     public int with(LabSpec spec, SessionAction<Lab> action) throws InterruptedException {
         Preflight.require(context.sites());
-        return use(
-                enter(
-                        () -> spec,
-                        Stream.of(LabService.values())
-                                .map(LabService::store)
-                                .filter(spec::has)
-                                .collect(Collectors.toSet())),
-                action);
-    }
-
-    private Lab enter(Supplier<LabSpec> spec, Set<String> stores) throws InterruptedException {
-        Lab lab = new LabUpProgress(context).enter(spec, keep);
-        for (String store : stores) {
-            if (!lab.facts().spec().has(store)) {
-                throw lab.without(store);
+        Lab lab = new LabUpProgress(context).enter(() -> spec, keep);
+        for (LabService service : LabService.values()) {
+            if (spec.has(service) && !lab.facts().spec().has(service)) {
+                throw lab.without(service);
             }
         }
-        return lab;
+        return use(lab, action);
     }
 
     private int use(Lab lab, SessionAction<Lab> action) throws InterruptedException {

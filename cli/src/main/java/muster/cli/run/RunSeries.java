@@ -14,11 +14,11 @@ import muster.engine.drill.Observation;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.fault.DiskFull;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 import muster.lab.DiskLimit;
 import muster.lab.Lab;
 import muster.lab.LabService;
-import muster.lab.LabSite;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;
 import muster.sites.OpenCluster;
@@ -57,20 +57,20 @@ public final class RunSeries {
         }
         List<Planned> runs = needed.stream().map(this::plan).toList();
         LabSpec servers = new LabSpec(
-                uses(runs, LabSite.ETCD) ? 3 : 0,
+                uses(runs, StoreKind.Service.ETCD) ? 3 : 0,
                 TimerProfile.STOCK,
-                uses(runs, LabSite.POSTGRES) ? 2 : 0,
+                uses(runs, StoreKind.Service.POSTGRES) ? 2 : 0,
                 null,
                 false,
-                runs.stream().anyMatch(run -> run.drill().onProgram())
+                uses(runs, StoreKind.Service.NODES)
                         ? LabSpec.of(LabService.NODES).nodes()
                         : null);
         LabSpec spec = runs.stream().anyMatch(Planned::fillsDisk) ? servers.with(DiskLimit.USUAL) : servers;
         return new LabSession(context, false).with(spec, lab -> runAll(runs, lab));
     }
 
-    private static boolean uses(List<Planned> runs, String store) {
-        return runs.stream().anyMatch(run -> run.drill().store().equals(store));
+    private static boolean uses(List<Planned> runs, StoreKind.Service service) {
+        return runs.stream().anyMatch(run -> run.drill().kind().service() == service);
     }
 
     private Planned plan(NeededRun run) {
@@ -119,7 +119,7 @@ public final class RunSeries {
                     "The lab that is up has no disk limit. After \"muster lab down\", this command starts one that has.");
             return Exit.UNDECIDED;
         }
-        try (OpenCluster cluster = open(run.drill(), lab)) {
+        try (OpenCluster cluster = open(run.drill())) {
             BlastRadiusConfirmation confirmed =
                     new BlastRadiusConfirmation(context, cluster.site().name());
             Findings findings = new DrillCommandRunner(context, false, confirmed, new MetricsFlags(), steadiness)
@@ -137,8 +137,8 @@ public final class RunSeries {
     }
 
     /** A drill on a program runs Muster's reference nodes. */
-    private OpenCluster open(Drill drill, Lab lab) throws InterruptedException {
-        return new LabSession(context, false).open(lab, drill, new ProgramFlags().choose(context, drill));
+    private OpenCluster open(Drill drill) throws InterruptedException {
+        return context.sites().drillCluster(drill.store(), new ProgramFlags().choose(context, drill));
     }
 
     private void note(String label, String text) {

@@ -147,7 +147,7 @@ final class DrillSyntax {
 
     private static boolean runbookFits(FieldValues values) {
         Runbook runbook = values.get(RUNBOOK);
-        boolean program = StoreKind.of(values.get(STORE)).program();
+        boolean program = kind(values).program();
         if (!program && runbook.equals(Runbook.NONE)) {
             values.refuse(
                     values.position(RUNBOOK),
@@ -164,9 +164,13 @@ final class DrillSyntax {
         return true;
     }
 
+    private static StoreKind kind(FieldValues values) {
+        return StoreKind.of(values.get(STORE));
+    }
+
     private static boolean alsoObserveFits(FieldValues values) {
         List<LocatedValue<String>> secondary = values.get(ALSO_OBSERVE);
-        if (!secondary.isEmpty() && !values.get(STORE).equals("postgres")) {
+        if (!secondary.isEmpty() && kind(values) != StoreKind.POSTGRES) {
             values.refuse(
                     values.position(ALSO_OBSERVE),
                     "other stores can be observed only beside PostgreSQL in pods: use store postgres");
@@ -219,20 +223,20 @@ final class DrillSyntax {
             return ProgramRules.storeFits(
                     program, values.get(STORE), problem -> values.refuse(values.position(WORKLOAD), problem));
         }
-        if (StoreKind.of(values.get(STORE)).program()) {
+        if (kind(values).program()) {
             values.refuse(
                     values.position(WORKLOAD),
                     "a program needs a workload of its protocol: use a kind such as lin-kv or broadcast");
             return false;
         }
-        if (!values.get(STORE).equals("postgres") && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
+        if (kind(values) != StoreKind.POSTGRES && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
             values.refuse(
                     values.position(WORKLOAD),
                     "%s does not support the bank workload: use kind register or insert, or store postgres"
                             .formatted(values.get(STORE)));
             return false;
         }
-        boolean leased = StoreKind.of(values.get(STORE)).leader() == StoreKind.Leader.LEASED;
+        boolean leased = kind(values).leader() == StoreKind.Leader.LEASED;
         if (leased && values.get(WORKLOAD).kind() != Workload.Kind.INSERT) {
             values.refuse(
                     values.position(WORKLOAD), "the lease holder processes each object only once: use kind insert");
@@ -258,7 +262,7 @@ final class DrillSyntax {
                         expected.position(), "%s is expected twice; the first is at %s".formatted(check.id(), first));
                 fits = false;
             }
-            if (values.get(STORE).equals("k3s-pods") && ExpectSyntax.readsValuesLocally(check)) {
+            if (kind(values) == StoreKind.K3S_PODS && ExpectSyntax.readsValuesLocally(check)) {
                 values.refuse(
                         expected.position(),
                         "%s checks the values of local reads, but pods store no registers: use store kubernetes"

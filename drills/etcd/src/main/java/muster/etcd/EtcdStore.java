@@ -13,6 +13,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.engine.history.TraceContext;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +99,7 @@ public final class EtcdStore implements Store {
 
     @Override
     public String name() {
-        return "etcd";
+        return StoreKind.ETCD.id();
     }
 
     @Override

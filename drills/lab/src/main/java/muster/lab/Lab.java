@@ -114,10 +114,13 @@ public final class Lab {
      * starts a lab with that store.
      */
     public UserException without(String store) {
-        LabService service = LabService.of(store).orElse(null);
-        if (service == null) {
-            return new UserException(LabError.DRILL_NEEDS_K3S.with(store), "give --site NAME");
-        }
+        return LabService.of(store)
+                .map(this::without)
+                .orElseGet(() -> new UserException(LabError.DRILL_NEEDS_K3S.with(store), "give --site NAME"));
+    }
+
+    /** Returns the same error for a service. */
+    public UserException without(LabService service) {
         LabSpec needed = service == LabService.POSTGRES ? facts.spec().withPostgres() : LabSpec.of(service);
         return new UserException(
                 LabError.LAB_WITHOUT_STORE.with(facts.spec().describe(), service.title()),

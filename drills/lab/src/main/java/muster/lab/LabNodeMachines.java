@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.ProgramHosts;
 import muster.engine.cluster.Shell;
+import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 
 /** The lab's machines for the user's own program. Each has a folder that survives a kill, and that is emptied for each drill. */
-public final class LabNodeMachines implements ProgramHosts {
+final class LabNodeMachines implements ProgramHosts {
     /** An id that Debian and systemd reserve, above those that the lab's PostgreSQL servers may take. */
     private static final String USER = "65530";
 
@@ -19,13 +20,12 @@ public final class LabNodeMachines implements ProgramHosts {
 
     private final LabFolder folder;
     private final LabFacts facts;
-    private final LabSite site;
+    private final Site site;
 
-    /** @throws UserException if the lab has no nodes */
-    public LabNodeMachines(Lab lab) {
-        this.site = new LabSite(lab, LabService.NODES.store());
-        this.folder = lab.folder();
-        this.facts = lab.facts();
+    LabNodeMachines(LabFolder folder, LabFacts facts, Site site) {
+        this.folder = folder;
+        this.facts = facts;
+        this.site = site;
     }
 
     @Override

@@ -3,17 +3,16 @@ package muster.lab;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import muster.engine.fault.FaultSupport;
 import muster.engine.history.StoreKind;
 
 /** What runs on the machines of a lab. Each service has its own names and addresses for its members. */
 public enum LabService {
-    ETCD("m", 1, 0, "etcd", FaultSupport.LAB_ETCD, StoreKind.ETCD),
-    POSTGRES("p", 1, 20, "PostgreSQL", FaultSupport.LAB_POSTGRES, StoreKind.POSTGRES),
+    ETCD("m", 1, 0, "etcd", FaultSupport.LAB_ETCD),
+    POSTGRES("p", 1, 20, "PostgreSQL", FaultSupport.LAB_POSTGRES),
 
     /** Empty machines, on which each drill starts the user's program. Programs compute with their names, which start at n0. */
-    NODES("n", 0, 110, "nodes for a program", FaultSupport.LAB_NODES, StoreKind.NODES, StoreKind.RAFT_NODES);
+    NODES("n", 0, 110, "nodes for a program", FaultSupport.LAB_NODES);
 
     private static final int MOST_MEMBERS = 25;
 
@@ -23,25 +22,22 @@ public enum LabService {
     private final String title;
     private final FaultSupport faults;
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-    private final List<StoreKind> stores;
-
-    LabService(
-            String prefix, int firstNumber, int addressOffset, String title, FaultSupport faults, StoreKind... stores) {
+    LabService(String prefix, int firstNumber, int addressOffset, String title, FaultSupport faults) {
         this.prefix = prefix;
         this.firstNumber = firstNumber;
         this.addressOffset = addressOffset;
         this.title = title;
         this.faults = faults;
-        this.stores = List.of(stores);
     }
 
     /** Returns the service for the store of a drill; empty if no lab has that store. */
     public static Optional<LabService> of(String store) {
-        StoreKind kind = StoreKind.of(store);
-        return Stream.of(values())
-                .filter(service -> service.stores.contains(kind))
-                .findFirst();
+        return switch (StoreKind.of(store).service()) {
+            case ETCD -> Optional.of(ETCD);
+            case POSTGRES -> Optional.of(POSTGRES);
+            case NODES -> Optional.of(NODES);
+            case NONE -> Optional.empty();
+        };
     }
 
     /**
@@ -63,12 +59,8 @@ public enum LabService {
         return faults;
     }
 
-    /** Returns the name of one of its stores in a drill file. */
-    public String store() {
-        return stores.getFirst().id();
-    }
-
-    String title() {
+    /** Its name in a sentence, such as "PostgreSQL". */
+    public String title() {
         return title;
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.GuardConfig;
+import muster.engine.cluster.ProgramHosts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
@@ -17,6 +18,7 @@ import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class LabSite implements Site {
 
     /** The store whose members are {@code m1}, {@code m2}, …. */
-    public static final String ETCD = "etcd";
+    public static final String ETCD = StoreKind.ETCD.id();
 
     /** The store whose servers are {@code p1}, {@code p2}, …. */
-    public static final String POSTGRES = "postgres";
+    public static final String POSTGRES = StoreKind.POSTGRES.id();
 
     /** The stores whose servers a lab installs and keeps running, by their names in a drill file. */
     public static final Set<String> STORES = Set.of(ETCD, POSTGRES);
@@ -46,10 +48,15 @@ public final class LabSite implements Site {
      * @throws UserException if the lab has no such store, or an earlier version of Muster started it
      */
     public LabSite(Lab lab, String store) {
-        if (!lab.facts().spec().has(store)) {
-            throw lab.without(store);
+        this(lab, LabService.of(store).orElseThrow(() -> lab.without(store)));
+    }
+
+    /** Creates the site of one service, and refuses as {@link #LabSite(Lab, String)} does. */
+    public LabSite(Lab lab, LabService service) {
+        if (!lab.facts().spec().has(service)) {
+            throw lab.without(service);
         }
-        this.service = LabService.of(store).orElseThrow();
+        this.service = service;
         lab.folder().requireCurrentScripts(service == LabService.POSTGRES);
         this.folder = lab.folder();
         this.facts = lab.facts();
@@ -145,6 +152,11 @@ public final class LabSite implements Site {
     @Override
     public Optional<RetainedData> retainedData(Member member) {
         return service == LabService.POSTGRES ? Optional.of(serverFaults().retainedData(member)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<ProgramHosts> programHosts() {
+        return service == LabService.NODES ? Optional.of(new LabNodeMachines(folder, facts, this)) : Optional.empty();
     }
 
     @Override

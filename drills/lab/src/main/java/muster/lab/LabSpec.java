@@ -150,7 +150,12 @@ public record LabSpec(
 
     /** Returns whether the lab has members for a store, by its name in a drill file. */
     public boolean has(String store) {
-        return LabService.of(store).filter(service -> !names(service).isEmpty()).isPresent();
+        return LabService.of(store).filter(this::has).isPresent();
+    }
+
+    /** Returns whether the lab has members of a service. */
+    public boolean has(LabService service) {
+        return !names(service).isEmpty();
     }
 
     /** Returns the names of the etcd members. */

@@ -17,6 +17,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.engine.history.TraceContext;
 import muster.engine.run.Endpoints;
 import muster.postgres.connection.PostgresAccess;
@@ -71,7 +72,7 @@ public final class PostgresStore implements Store {
 
     @Override
     public String name() {
-        return "postgres";
+        return StoreKind.POSTGRES.id();
     }
 
     /** Returns the name of the schema that has a run's rows, in the tables {@code registers}, {@code accounts} and {@code writes}. */

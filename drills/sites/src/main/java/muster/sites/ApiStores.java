@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Store;
 import muster.engine.history.Member;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.api.KubernetesStore;
 import muster.kubernetes.api.LeaseStore;
@@ -21,15 +22,12 @@ final class ApiStores {
 
     /** Returns the store with this ID. */
     static Store of(String store, KubernetesStore api, List<SiteServer> servers) {
-        for (LeasedWork work : LeasedWork.values()) {
-            if (work.store().equals(store)) {
-                return new LeaseStore(work, api);
-            }
-        }
-        return switch (store) {
-            case KubernetesStore.NAME -> api;
-            case PodStore.NAME ->
+        return switch (StoreKind.of(store)) {
+            case KUBERNETES -> api;
+            case K3S_PODS ->
                 new PodStore(api, servers.stream().collect(Collectors.toMap(SiteServer::node, SiteServer::address)));
+            case K3S_SCHEDULER -> new LeaseStore(LeasedWork.SCHEDULING, api);
+            case K3S_CONTROLLERS -> new LeaseStore(LeasedWork.CONTROLLING, api);
             default -> throw new IllegalStateException("no such store on a K3s cluster: " + store);
         };
     }

@@ -1,6 +1,5 @@
 package muster.sites;
 
-import java.util.Arrays;
 import muster.engine.drill.Drill;
 
 /** The store or cluster that a drill breaks, with the names for the command line. The list of drills has a section for each. */
@@ -24,7 +23,7 @@ public enum DrillGroup {
 
     /**
      * Returns the group of a drill. It is K3s if the drill's name begins with {@code k3s-} or if only K3s has the drill's store. Otherwise,
-     * it is the store.
+     * it is the store's service.
      */
     public static DrillGroup of(Drill drill) {
         if (drill.onProgram()) {
@@ -33,9 +32,11 @@ public enum DrillGroup {
         if (drill.name().startsWith(K3S_NAME)) {
             return k3s;
         }
-        return Arrays.stream(values())
-                .filter(group -> group.name().equals(drill.store()))
-                .findFirst()
-                .orElse(k3s);
+        return switch (drill.kind().service()) {
+            case ETCD -> etcd;
+            case POSTGRES -> postgres;
+            case NODES -> nodes;
+            case NONE -> k3s;
+        };
     }
 }

@@ -13,13 +13,13 @@ import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.UserException;
 import muster.engine.history.Quorum;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.doctor.NewestSnapshot;
 import muster.kubernetes.doctor.NodeCheckup;
 import muster.kubernetes.site.SiteServer;
 import muster.kubernetes.status.ServerFitness;
 import muster.kubernetes.status.SiteSnapshot;
-import muster.lab.LabSite;
 import muster.sites.error.SiteError;
 
 /** Checks that the servers of a K3s cluster meet a drill's requirements. Read-only. */
@@ -74,11 +74,11 @@ final class DrillReadiness {
 
     /** The API's clients, and the pods of a drill, are on the same nodes as the etcd members that it breaks. */
     static void requireBothRoles(Drill drill, SiteSnapshot snapshot) {
-        if (drill.store().equals(LabSite.ETCD)) {
+        if (drill.kind() == StoreKind.ETCD) {
             return;
         }
         snapshot.surveys().forEach((node, survey) -> {
-            boolean apiMustFail = !drill.store().equals(LabSite.POSTGRES);
+            boolean apiMustFail = drill.kind() != StoreKind.POSTGRES;
             if ((apiMustFail && !survey.settings().runsEtcd())
                     || !survey.settings().runsApiServer()) {
                 throw new UserException(
@@ -104,7 +104,7 @@ final class DrillReadiness {
     /** The targets of a drill on PostgreSQL are pods. It never takes a node that the quorum needs. */
     private boolean takesQuorum(Drill drill) {
         Quorum whole = new Quorum(servers.size(), servers.size());
-        return !drill.store().equals(LabSite.POSTGRES) && taken(drill.timeline(), Set.of(), whole) > whole.tolerates();
+        return drill.kind() != StoreKind.POSTGRES && taken(drill.timeline(), Set.of(), whole) > whole.tolerates();
     }
 
     /**

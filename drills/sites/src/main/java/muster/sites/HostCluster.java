@@ -15,6 +15,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import muster.engine.run.StatusProbe;
 import muster.etcd.EtcdAccess;
@@ -29,7 +30,6 @@ import muster.kubernetes.site.ServerSite;
 import muster.kubernetes.site.ServerUnit;
 import muster.kubernetes.site.SiteServer;
 import muster.kubernetes.ssh.SshAccess;
-import muster.lab.LabSite;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
 import muster.sites.error.SiteError;
@@ -55,9 +55,9 @@ public final class HostCluster implements RegisteredSite {
 
     @Override
     public OpenCluster open(Drill drill, FaultPolicy policy) throws InterruptedException {
-        return switch (drill.store()) {
-            case LabSite.ETCD -> etcd(policy);
-            case LabSite.POSTGRES -> postgres(drill, policy);
+        return switch (drill.kind()) {
+            case ETCD -> etcd(policy);
+            case POSTGRES -> postgres(drill, policy);
             default ->
                 throw new UserException(
                         SiteError.DRILL_NOT_FOR_HOSTS.with(drill.name(), entry.name()),
@@ -67,7 +67,11 @@ public final class HostCluster implements RegisteredSite {
 
     @Override
     public OpenCluster open(String store) throws InterruptedException {
-        return store.equals(LabSite.POSTGRES) ? postgres() : etcd(FaultPolicy.inspecting());
+        return switch (StoreKind.of(store)) {
+            case ETCD -> etcd(FaultPolicy.inspecting());
+            case POSTGRES -> postgres();
+            default -> throw new IllegalArgumentException("plain hosts have no store " + store);
+        };
     }
 
     @Override

@@ -16,6 +16,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Member;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import muster.engine.run.RunContext;
 import muster.engine.run.StatusProbe;
@@ -43,7 +44,6 @@ import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.NodeSurvey;
 import muster.kubernetes.status.SiteInspector;
 import muster.kubernetes.status.SiteSnapshot;
-import muster.lab.LabSite;
 import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ public final class SiteCluster implements RegisteredSite {
      */
     @Override
     public OpenCluster open(Drill drill, FaultPolicy policy) throws InterruptedException {
-        return drill.store().equals(LabSite.POSTGRES)
+        return drill.kind() == StoreKind.POSTGRES
                 ? pods((cluster, access) -> fit(cluster, drill, policy, access))
                 : open(drill.store(), policy, drill);
     }
@@ -134,7 +134,7 @@ public final class SiteCluster implements RegisteredSite {
 
     @Override
     public OpenCluster open(String store) throws InterruptedException {
-        return store.equals(LabSite.POSTGRES)
+        return StoreKind.of(store) == StoreKind.POSTGRES
                 ? pods((cluster, access) -> cluster.inspect(set))
                 : open(store, FaultPolicy.inspecting(), null);
     }
@@ -266,7 +266,7 @@ public final class SiteCluster implements RegisteredSite {
     private Store inLanguage(
             String store, EtcdStore etcd, List<Member> members, List<SiteServer> servers, NodeAccess access)
             throws InterruptedException {
-        return store.equals(LabSite.ETCD)
+        return StoreKind.of(store) == StoreKind.ETCD
                 ? etcd
                 : ApiStores.of(
                         store,

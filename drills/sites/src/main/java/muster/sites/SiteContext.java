@@ -10,20 +10,14 @@ import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Site;
-import muster.engine.command.Suggestion;
+import muster.engine.cluster.StoreDriver;
 import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
+import muster.engine.history.StoreKind;
 import muster.engine.run.RunContext;
-import muster.etcd.EtcdAccess;
-import muster.etcd.EtcdStore;
-import muster.etcd.VoterCheck;
 import muster.lab.Lab;
-import muster.lab.LabService;
 import muster.lab.LabSite;
 import muster.lab.k3s.K3sLab;
-import muster.nodes.program.NodeProgram;
-import muster.postgres.PostgresStore;
-import muster.postgres.connection.PostgresAccess;
 import muster.sites.error.SiteError;
 import muster.sites.registry.SiteRegistry;
 
@@ -80,32 +74,42 @@ public record SiteContext(StateFolder state, Map<String, String> environment, Ma
      * @throws UserException if the lab is not up, lacks this store, or cannot be reached from this process
      */
     public OpenCluster cluster(String store) {
+        Site site = reachableLab(store);
+        StoreKind kind = StoreKind.of(store);
+        return new OpenCluster(site, StoreDriver.of(kind).open(kind, site));
+    }
+
+    private Site reachableLab(String store) {
         Site site = labSite(store);
         if (!insideLab()) {
             throw new UserException(SiteError.MEMBERS_OUTSIDE_LAB.with(), "start Muster with ./muster");
         }
-        return switch (LabService.of(store).orElseThrow()) {
-            case ETCD -> new OpenCluster(site, new EtcdStore(site.members(), EtcdAccess.plaintext()));
-            case POSTGRES -> new OpenCluster(site, new PostgresStore(site.members(), PostgresAccess.lab()));
-            // A plan and a clean-up start no program, so any will do.
-            case NODES ->
-                new LabProgram(NodeProgram.reference("election"), List.of()).open(Lab.require(state.lab()), store);
-        };
+        return site;
     }
 
     /**
      * Opens the lab's cluster for a drill, as {@link #cluster} does.
      *
-     * @throws UserException also if etcd has other members than those that the lab started
+     * @throws UserException also if the store is not what the lab started
      * @throws InterruptedException if this thread is interrupted
      */
     public OpenCluster drillCluster(String store) throws InterruptedException {
-        OpenCluster cluster = cluster(store);
+        return drillCluster(store, Optional.empty());
+    }
+
+    /**
+     * Opens the lab's cluster for a drill.
+     *
+     * @param chosen a driver with the user's settings; empty for the store's usual one
+     */
+    public OpenCluster drillCluster(String store, Optional<StoreDriver> chosen) throws InterruptedException {
+        Site site = reachableLab(store);
+        StoreKind kind = StoreKind.of(store);
+        StoreDriver driver = chosen.orElseGet(() -> StoreDriver.of(kind));
+        OpenCluster cluster = new OpenCluster(site, driver.open(kind, site));
         boolean whole = false;
         try {
-            if (cluster.store() instanceof EtcdStore etcd) {
-                VoterCheck.require(etcd, cluster.site().members(), Suggestion.of("muster status"));
-            }
+            driver.requireReady(cluster.store(), site.members());
             whole = true;
             return cluster;
         } finally {
@@ -147,7 +151,7 @@ public record SiteContext(StateFolder state, Map<String, String> environment, Ma
      */
     public Site labSite() {
         Lab lab = Lab.require(state.lab());
-        return new LabSite(lab, lab.facts().members().getFirst().service().store());
+        return new LabSite(lab, lab.facts().members().getFirst().service());
     }
 
     /**

@@ -9,8 +9,8 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
 import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
+import muster.engine.history.StoreKind;
 import muster.lab.LabService;
-import muster.lab.LabSite;
 import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;
@@ -64,10 +64,10 @@ public final class SiteDrills {
      * Rejects a drill that only the lab can run, before a site is opened for it.
      *
      * @param command the subcommand for the suggestion, such as {@code run}
-     * @throws UserException if the drill is on the user's own program
+     * @throws UserException if no cluster has the drill's store
      */
     public static void requireServers(String command, Drill drill) {
-        if (drill.onProgram()) {
+        if (drill.kind().labOnly()) {
             throw UserException.usage(
                     SiteError.DRILL_NEEDS_LAB.with(drill.name()), Suggestion.of("muster %s %s", command, drill.name()));
         }
@@ -113,10 +113,10 @@ public final class SiteDrills {
     }
 
     private static boolean runsOnK3s(Drill drill) {
-        if (drill.onProgram()) {
+        if (drill.kind().labOnly()) {
             return false;
         }
-        return drill.store().equals(LabSite.POSTGRES)
+        return drill.kind() == StoreKind.POSTGRES
                 ? runsOn(drill, FaultSupport.POD) || runsOn(drill, FaultSupport.MANAGED_POD)
                 : runsOn(drill, FaultSupport.K3S_SERVER);
     }

@@ -9,6 +9,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.api.KubernetesStore;
 import muster.kubernetes.site.FaultPolicy;
@@ -20,7 +21,6 @@ import muster.kubernetes.status.EtcdEndpoints;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.NodeSurvey;
 import muster.kubernetes.status.SiteSnapshot;
-import muster.lab.LabSite;
 import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ record SoleServerCluster(SiteContext context, K3sCluster cluster, SiteSnapshot s
      * @throws UserException if the drill or the store needs etcd, or if the server cannot be queried
      */
     OpenCluster open(String store, FaultPolicy policy, @Nullable Drill drill) throws InterruptedException {
-        boolean etcd = store.equals(LabSite.ETCD);
+        boolean etcd = StoreKind.of(store) == StoreKind.ETCD;
         if (etcd && (drill == null || DrillGroup.of(drill) != DrillGroup.k3s)) {
             throw new UserException(
                     SiteError.NO_EMBEDDED_ETCD.with(
@@ -69,7 +69,7 @@ record SoleServerCluster(SiteContext context, K3sCluster cluster, SiteSnapshot s
 
     /** Opens a store that a drill also observes; empty for etcd, which this cluster does not have. */
     Optional<SecondaryStore> secondary(String store, SiteServer server) {
-        return store.equals(LabSite.ETCD)
+        return StoreKind.of(store) == StoreKind.ETCD
                 ? Optional.empty()
                 : Optional.of(new SecondaryStore(
                         store(store, server),

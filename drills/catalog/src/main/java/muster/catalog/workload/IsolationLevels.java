@@ -13,6 +13,7 @@ import muster.engine.cluster.Request;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedProgram;
@@ -82,7 +83,8 @@ record IsolationLevels() implements ComparedProgram {
 
     @Override
     public Map<String, Binding> bindings() {
-        return Map.of("postgres", (variant, function, values) -> new Request(sql(variant, function), values));
+        return Map.of(
+                StoreKind.POSTGRES.id(), (variant, function, values) -> new Request(sql(variant, function), values));
     }
 
     private static String sql(Variant variant, String function) {

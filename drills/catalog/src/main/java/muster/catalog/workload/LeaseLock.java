@@ -15,6 +15,7 @@ import muster.catalog.shape.IntegerShape;
 import muster.engine.check.Quantities;
 import muster.engine.cluster.Request;
 import muster.engine.history.Operation;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedProgram;
@@ -86,7 +87,7 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
 
     @Override
     public Map<String, Binding> bindings() {
-        return Map.of("etcd", LeaseLock::etcd);
+        return Map.of(StoreKind.ETCD.id(), LeaseLock::etcd);
     }
 
     private static Request etcd(Variant variant, String function, List<String> values) {

@@ -13,6 +13,7 @@ import muster.engine.drill.Workload;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedProgram;
@@ -105,7 +106,7 @@ record RetriedTransfers() implements ComparedProgram {
 
     @Override
     public Map<String, Binding> bindings() {
-        return Map.of("postgres", Binding.of(SQL));
+        return Map.of(StoreKind.POSTGRES.id(), Binding.of(SQL));
     }
 
     @Override

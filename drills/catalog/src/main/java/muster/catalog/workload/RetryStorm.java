@@ -13,6 +13,7 @@ import muster.catalog.shape.Field;
 import muster.catalog.shape.QuantityFormat;
 import muster.engine.history.Interval;
 import muster.engine.history.Operation;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedProgram;
@@ -90,7 +91,7 @@ record RetryStorm(Duration service) implements ComparedProgram {
     @Override
     public Map<String, Binding> bindings() {
         return Map.of(
-                "postgres",
+                StoreKind.POSTGRES.id(),
                 Binding.of(Map.of(
                         "create",
                         "CREATE TABLE {items} AS SELECT 1 AS id",

@@ -13,6 +13,7 @@ import muster.catalog.error.CatalogError;
 import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedProgram;
@@ -81,7 +82,7 @@ record TwoServerTransfers() implements ComparedProgram {
 
     @Override
     public Map<String, Binding> bindings() {
-        return Map.of("postgres", (_, function, values) -> TransferCoordinator.request(function, values));
+        return Map.of(StoreKind.POSTGRES.id(), (_, function, values) -> TransferCoordinator.request(function, values));
     }
 
     @Override

@@ -3,6 +3,7 @@ package muster.engine.check;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import muster.engine.history.Evidence;
+import muster.engine.history.Prediction;
 
 /** An upper limit of a duration. */
 public sealed interface DurationLimit {
@@ -18,6 +19,11 @@ public sealed interface DurationLimit {
      */
     @JsonTypeName("fixed")
     record Fixed(Duration length) implements DurationLimit {}
+
+    /** False if it is the prediction, and the run has none. */
+    default boolean known(Evidence evidence) {
+        return this instanceof Fixed || !(evidence.facts().prediction() instanceof Prediction.None);
+    }
 
     /** Returns the limit that applies to a run. */
     default Duration in(Evidence evidence) {

@@ -40,6 +40,10 @@ public record WriteGap(DurationLimit atMost) implements Check {
 
     @Override
     public Verdict evaluate(Evidence evidence) {
+        if (!atMost.known(evidence)) {
+            return new Verdict.Undecided(
+                    "not measured", "Nothing is predicted for this store. Give a fixed limit, such as at-most: 2s.");
+        }
         OperationList calls = evidence.calls();
         OperationList writes = calls.where(calls::mutates);
         if (writes.isEmpty()) {

@@ -113,6 +113,11 @@ public interface Site extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the members' machines if a store must start its own processes on them; empty if the site runs the servers. */
+    default Optional<ProgramHosts> programHosts() {
+        return Optional.empty();
+    }
+
     /**
      * Returns the command that prints the newest lines of a member's server log.
      *

@@ -69,9 +69,14 @@ public record Drill(
                 DrillDecision.acceptance(title).measuredBy(name));
     }
 
+    /** The kind of its store. */
+    public StoreKind kind() {
+        return StoreKind.of(store);
+    }
+
     /** True if its members are the user's own program. */
     public boolean onProgram() {
-        return StoreKind.of(store).program();
+        return kind().program();
     }
 
     public boolean hasRunbook() {

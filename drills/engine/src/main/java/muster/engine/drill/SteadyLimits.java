@@ -7,6 +7,7 @@ import muster.engine.check.DurationLimit;
 import muster.engine.check.LocalReadGap;
 import muster.engine.check.WriteGap;
 import muster.engine.check.WriteLatency;
+import muster.engine.history.Prediction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,9 @@ public record SteadyLimits(
 
     private static final int LOWER_BY = 4;
 
-    /** Returns the limits of a drill whose plan allows a write outage of the predicted length. */
-    public static SteadyLimits of(Drill drill, Duration predicted) {
+    /** Returns the limits of a drill whose plan has this prediction. */
+    public static SteadyLimits of(Drill drill, Prediction prediction) {
+        Duration predicted = prediction instanceof Prediction.None ? null : prediction.allowed();
         Duration writeGap = null;
         Duration localReadGap = null;
         Duration medianWrite = null;

@@ -161,7 +161,7 @@ public sealed interface Prediction {
     /** Describes the prediction, such as "no writes for 0.9–2.1 s, up to 4.1 s if a vote splits". */
     default String describe() {
         return switch (this) {
-            case None _ -> "nothing is predicted for a program";
+            case None _ -> "nothing is predicted for this store";
             case NoGap none -> "no write outage (less than %s)".formatted(seconds(none.most()));
             case OneElection election ->
                 "no writes for %.1f–%s, up to %s if a vote splits"

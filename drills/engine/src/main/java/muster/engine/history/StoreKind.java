@@ -3,8 +3,9 @@ package muster.engine.history;
 import java.util.Set;
 
 /**
- * A kind of store: its terms, and what it can do. Code asks this type, and never infers a kind from a name or from a missing value. A check
- * that needs a capability which the store lacks is undecided.
+ * The one list of the kinds of store. Each has its terms, its service in the lab, what it can do, and a
+ * {@link muster.engine.cluster.StoreDriver} in its own module that opens it. Code asks this type, and never infers a kind from a name or from a
+ * missing value. A check that needs a capability which the store lacks is undecided.
  */
 public enum StoreKind {
     ETCD(
@@ -12,49 +13,61 @@ public enum StoreKind {
             "etcd",
             "An etcd cluster.",
             Terminology.RAFT,
+            Service.ETCD,
             Leader.ELECTED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
     POSTGRES(
             "postgres",
             "PostgreSQL",
             "A PostgreSQL primary and its standbys.",
             Terminology.POSTGRES,
+            Service.POSTGRES,
             Leader.PROMOTED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
     KUBERNETES(
             "kubernetes",
             "kubernetes",
             "The API servers of a K3s cluster; clients read and write ConfigMaps.",
             Terminology.RAFT,
+            Service.NONE,
             Leader.ELECTED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
     K3S_PODS(
             "k3s-pods",
             "k3s-pods",
             "As kubernetes; a local read asks a pod on the server's node instead.",
             Terminology.RAFT,
+            Service.NONE,
             Leader.ELECTED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
     K3S_SCHEDULER(
             "k3s-scheduler",
             "k3s-scheduler",
             "The API servers of a K3s cluster; a write schedules a pod. The leader is the holder of the scheduler's lease.",
             Terminology.SCHEDULER,
+            Service.NONE,
             Leader.LEASED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
     K3S_CONTROLLERS(
             "k3s-controllers",
             "k3s-controllers",
             "The API servers of a K3s cluster; a write creates an empty ReplicaSet and waits for its controller. The leader is the holder of the controller manager's lease.",
             Terminology.CONTROLLERS,
+            Service.NONE,
             Leader.LEASED,
             Capability.READ_BACK,
-            Capability.PREDICTION),
+            Capability.PREDICTION,
+            Capability.CLUSTERS),
 
     /** A program that speaks Maelstrom's protocol, and has no leader. */
     NODES(
@@ -62,6 +75,7 @@ public enum StoreKind {
             "nodes",
             "Your own program of Maelstrom's protocol, without a leader.",
             Terminology.PEERS,
+            Service.NODES,
             Leader.NONE,
             Capability.PROGRAM),
 
@@ -71,14 +85,36 @@ public enum StoreKind {
             "raft-nodes",
             "Your own program of Maelstrom's protocol, which elects a leader.",
             Terminology.RAFT_NODES,
+            Service.NODES,
             Leader.ELECTED,
             Capability.PROGRAM),
 
     /** A store that this version does not know, in the files of a run. They are shown as they are, with Raft's terms. */
-    UNKNOWN("", "", "", Terminology.RAFT, Leader.ELECTED, Capability.READ_BACK, Capability.PREDICTION);
+    UNKNOWN(
+            "",
+            "",
+            "",
+            Terminology.RAFT,
+            Service.NONE,
+            Leader.ELECTED,
+            Capability.READ_BACK,
+            Capability.PREDICTION,
+            Capability.CLUSTERS);
 
     /** The start of the version of a program that is Muster's own, and not the user's. */
     public static final String REFERENCE = "Muster's reference ";
+
+    /** What a lab runs for a store. Several stores may share one. */
+    public enum Service {
+        /** Members of etcd. */
+        ETCD,
+        /** A PostgreSQL primary and its standbys. */
+        POSTGRES,
+        /** Empty machines, on which the store starts its own processes. */
+        NODES,
+        /** No lab has the store. */
+        NONE
+    }
 
     /** How a store gets its leader. */
     public enum Leader {
@@ -96,8 +132,10 @@ public enum StoreKind {
     public enum Capability {
         /** Each write can be found by its id after the recovery. */
         READ_BACK,
-        /** The outage follows from timers that Muster knows. */
+        /** The outage follows from timers that Muster knows. Needs a leader. */
         PREDICTION,
+        /** A site of the user's own servers can open it. Any other store runs only in the lab. */
+        CLUSTERS,
         /** The members are the user's own program. It is the subject of the test: it need not be healthy, and its messages are recorded. */
         PROGRAM
     }
@@ -109,16 +147,25 @@ public enum StoreKind {
     @SuppressWarnings("ImmutableEnumChecker") // A record of strings.
     private final Terminology terms;
 
+    private final Service service;
     private final Leader leader;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
     private final Set<Capability> capabilities;
 
-    StoreKind(String id, String product, String summary, Terminology terms, Leader leader, Capability... capabilities) {
+    StoreKind(
+            String id,
+            String product,
+            String summary,
+            Terminology terms,
+            Service service,
+            Leader leader,
+            Capability... capabilities) {
         this.id = id;
         this.product = product;
         this.summary = summary;
         this.terms = terms;
+        this.service = service;
         this.leader = leader;
         this.capabilities = Set.of(capabilities);
     }
@@ -152,6 +199,10 @@ public enum StoreKind {
         return terms;
     }
 
+    public Service service() {
+        return service;
+    }
+
     public Leader leader() {
         return leader;
     }
@@ -163,5 +214,10 @@ public enum StoreKind {
     /** True if it has {@link Capability#PROGRAM}. */
     public boolean program() {
         return has(Capability.PROGRAM);
+    }
+
+    /** True if it lacks {@link Capability#CLUSTERS}. */
+    public boolean labOnly() {
+        return !has(Capability.CLUSTERS);
     }
 }

@@ -16,6 +16,7 @@ import muster.engine.history.JournalEntry;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import muster.engine.history.Outcome;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Terminology;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * which it was observed.
  */
 final class MergedTimeline {
-
-    private static final String ETCD = "etcd";
 
     private final Evidence evidence;
     private final long zeroNanos;
@@ -154,10 +153,9 @@ final class MergedTimeline {
      * True for an API server in a run that also observes etcd. Its leader changes are those of its etcd, which the timeline already has.
      */
     private boolean ledByEtcd(Evidence of) {
-        return !of.facts().store().equals(ETCD)
+        return of.facts().kind() != StoreKind.ETCD
                 && evidence.secondary().contains(of)
-                && evidence.secondary().stream()
-                        .anyMatch(other -> other.facts().store().equals(ETCD));
+                && evidence.secondary().stream().anyMatch(other -> other.facts().kind() == StoreKind.ETCD);
     }
 
     private void at(long nanos, String of, String text) {

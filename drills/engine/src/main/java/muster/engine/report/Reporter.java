@@ -160,7 +160,7 @@ public final class Reporter {
 
     /** Describes what a check allows in this run. A predicted limit is given as its actual duration. */
     private static String allows(Check check, Evidence evidence) {
-        if (check instanceof WriteGap(DurationLimit.Predicted predicted)) {
+        if (check instanceof WriteGap(DurationLimit.Predicted predicted) && predicted.known(evidence)) {
             return "at most %s, as predicted".formatted(Quantities.length(predicted.in(evidence)));
         }
         return check.allows();

@@ -5,18 +5,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Terminology;
 
 /**
  * Checks that a cluster is healthy, which a drill requires before it injects a fault: every member answers, reports no alarm, and follows
- * the same leader.
+ * the same leader if the store has one.
  */
 public final class ClusterHealth {
 
     private ClusterHealth() {}
 
     /** Returns the first problem of a cluster on one line; empty if it is healthy. */
-    public static Optional<String> problem(LeadershipView view, Terminology terms) {
+    public static Optional<String> problem(LeadershipView view, StoreKind store) {
         Optional<String> reported = view.statusSamples().stream()
                 .flatMap(one -> reported(one).stream())
                 .findFirst();
@@ -27,9 +28,14 @@ public final class ClusterHealth {
                 .filter(sample -> sample.state() == null)
                 .map(StatusSample::member)
                 .collect(Collectors.joining(", "));
+        boolean led = store.leader() != StoreKind.Leader.NONE;
         if (!absent.isEmpty()) {
-            return Optional.of("%s%s does not answer".formatted(quorumPrefix(view), absent));
+            return Optional.of("%s%s does not answer".formatted(led ? quorumPrefix(view) : "", absent));
         }
+        if (!led) {
+            return Optional.empty();
+        }
+        Terminology terms = store.terms();
         return switch (view.leadership()) {
             case LeadershipView.AgreedLeader agreed -> strays(view, agreed, terms);
             case LeadershipView.NoLeader noLeader -> Optional.of("no %s: %s".formatted(terms.leader(), noLeader.why()));

@@ -58,12 +58,12 @@ public final class Planner {
     public Plan plan(Drill drill, LeadershipView view) {
         List<List<Step.Inject>> faultGroups = faultGroups(drill.timeline());
         List<Action> actions = actions(drill.timeline());
-        if (!StoreKind.of(drill.store()).has(StoreKind.Capability.PREDICTION)) {
+        if (!drill.kind().has(StoreKind.Capability.PREDICTION)) {
             return unpredicted(drill, view);
         }
         if (faultGroups.isEmpty() && actions.isEmpty()) {
             if (!drill.steps(Step.Provoke.class).isEmpty()) {
-                var _ = healthyLeader(view, Terminology.of(drill.store()));
+                requireHealthy(view, drill.kind());
                 String own = "No server is touched; the fault stays within Muster's own clients, keys and tables";
                 return plan(drill, "", new ImpactEstimate(own, false, new Prediction.NoGap()), List.of(), List.of());
             }
@@ -75,7 +75,8 @@ public final class Planner {
                     List.of());
         }
         Terminology terms = Terminology.of(drill.store());
-        LeadershipView.AgreedLeader leader = healthyLeader(view, terms);
+        requireHealthy(view, drill.kind());
+        LeadershipView.AgreedLeader leader = (LeadershipView.AgreedLeader) view.leadership();
         List<Plan.PlannedFault> faults = new ArrayList<>();
         List<Plan.PlannedAction> plannedActions = new PlannedActions(site, view).of(drill.timeline());
         List<ImpactEstimate> verdicts = new ArrayList<>();
@@ -85,7 +86,7 @@ public final class Planner {
                 nodeFault(inject, new TargetResolver(site.members()), view, faults, taken);
             }
             verdicts.add(
-                    StoreKind.of(drill.store()).leader() == StoreKind.Leader.PROMOTED
+                    drill.kind().leader() == StoreKind.Leader.PROMOTED
                             ? new ManualFailoverEstimator(site.members(), view, leader.leader())
                                     .predict(faultGroup, faultGroups.size() > 1)
                             : predict(drill, faultGroup, taken, view, faultGroups.size()));
@@ -114,17 +115,26 @@ public final class Planner {
                 : plan;
     }
 
-    /** Plans a drill on a program, which starts only with the run. It serves nobody else, so no fault needs a confirmation. */
+    /**
+     * Plans a drill on a store without a prediction. A program starts only with the run, so it has no state yet. Only on the user's own
+     * servers does an unknown impact need a confirmation.
+     */
     private Plan unpredicted(Drill drill, LeadershipView view) {
+        if (!drill.onProgram()) {
+            requireHealthy(view, drill.kind());
+        }
         List<Plan.PlannedFault> faults = new ArrayList<>();
         drill.injects()
-                .forEach(inject ->
-                        nodeFault(inject, new TargetResolver(site.members(), true), view, faults, new HashSet<>()));
+                .forEach(inject -> nodeFault(
+                        inject, new TargetResolver(site.members(), drill.onProgram()), view, faults, new HashSet<>()));
         String nodes = site.members().size() == 1 ? "1 node" : site.members().size() + " nodes";
+        String text = drill.onProgram()
+                ? "the program starts anew on " + nodes
+                : "the impact on the %s is not predicted".formatted(nodes);
         return plan(
                 drill,
                 "",
-                new ImpactEstimate("the program starts anew on " + nodes, false, new Prediction.None()),
+                new ImpactEstimate(text, !drill.kind().labOnly(), new Prediction.None()),
                 faults,
                 new PlannedActions(site, view).of(drill.timeline()));
     }
@@ -274,7 +284,7 @@ public final class Planner {
                         faultGroups > 1 ? " at a time" : "",
                         first.fault() instanceof QuotaFull ? " and fills every member's database" : "",
                         recovers ? ", until the drill has rebuilt the cluster" : "");
-        boolean leased = StoreKind.of(drill.store()).leader() == StoreKind.Leader.LEASED;
+        boolean leased = drill.kind().leader() == StoreKind.Leader.LEASED;
         Prediction prediction = !left.held() || first.fault() instanceof QuotaFull
                 ? untilRecovered(first)
                 : leased && taken.contains(leader)
@@ -308,11 +318,10 @@ public final class Planner {
         return Objects.requireNonNull(site.timers(), "this store has no elections");
     }
 
-    private LeadershipView.AgreedLeader healthyLeader(LeadershipView view, Terminology terms) {
-        ClusterHealth.problem(view, terms).ifPresent(problem -> {
+    private void requireHealthy(LeadershipView view, StoreKind store) {
+        ClusterHealth.problem(view, store).ifPresent(problem -> {
             throw new UserException(EngineError.CLUSTER_UNHEALTHY.with(problem), inspect());
         });
-        return (LeadershipView.AgreedLeader) view.leadership();
     }
 
     /** Returns the command that shows the site's state. */

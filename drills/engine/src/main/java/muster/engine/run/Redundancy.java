@@ -5,12 +5,14 @@ import java.util.Map;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Terminology;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks for full redundancy: every voter answers, follows the same leader and has no replication lag. Members are asked at different times
  * while the log grows. So a follower counts as caught up if it has applied the leader's index from an earlier status of the leader.
+ * In a store without a leader, it is enough that every member answers.
  */
 final class Redundancy {
 
@@ -24,11 +26,13 @@ final class Redundancy {
 
     private final List<Member> members;
     private final Terminology terms;
+    private final boolean led;
     private @Nullable StatusSample earlierLeader;
 
-    Redundancy(List<Member> members, Terminology terms) {
+    Redundancy(List<Member> members, StoreKind store) {
         this.members = members;
-        this.terms = terms;
+        this.terms = store.terms();
+        this.led = store.leader() != StoreKind.Leader.NONE;
     }
 
     State judge(LeadershipView view) {
@@ -39,6 +43,9 @@ final class Redundancy {
                 .toList();
         if (!absent.isEmpty()) {
             return new State(false, "%s does not answer".formatted(String.join(", ", absent)));
+        }
+        if (!led) {
+            return new State(true, "every %s answers".formatted(terms.member()));
         }
         if (!(view.leadership() instanceof LeadershipView.AgreedLeader agreed)
                 || agreed.supporters() < members.size()) {

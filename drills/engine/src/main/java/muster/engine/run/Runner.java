@@ -34,7 +34,7 @@ import muster.engine.history.HistoryLog;
 import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.ClientProgram;
 import org.jspecify.annotations.Nullable;
 
@@ -288,7 +288,7 @@ public final class Runner {
                         request.unannounced());
                 StepRunner stepRunner = new StepRunner(
                         injectionContext,
-                        Terminology.of(store.name()),
+                        StoreKind.of(store.name()),
                         store instanceof ProgramStore program ? new ProgramWatch(program, request.drill()) : null,
                         liveStats,
                         steadiness,

@@ -17,7 +17,7 @@ import muster.engine.history.LeadershipView;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StatusSample;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +73,7 @@ final class SecondaryWorkload implements AutoCloseable {
     void prepare(Duration limit) throws InterruptedException {
         store().prepare(run, limit);
         LeadershipView view = StatusProbe.pollAll(store(), secondary.members(), clock.zeroNanos(), DEADLINE);
-        ClusterHealth.problem(view, Terminology.of(store().name())).ifPresent(problem -> {
+        ClusterHealth.problem(view, StoreKind.of(store().name())).ifPresent(problem -> {
             throw new ClusterException(EngineError.SECONDARY_STORE_FAILED.with(store().name(), problem));
         });
         String version = view.states().values().stream()

@@ -56,8 +56,7 @@ final class StatusPoller implements AutoCloseable {
 
     /** Returns the time between two requests to a member in a drill. Without a leader, there is no change to resolve. */
     static Duration period(Drill drill) {
-        return drill.length().compareTo(LONG_DRILL) > 0
-                        || StoreKind.of(drill.store()).leader() == StoreKind.Leader.NONE
+        return drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE
                 ? LONG_DRILL_PERIOD
                 : PERIOD;
     }

@@ -24,8 +24,7 @@ final class Steadiness {
 
     /** @param machineSince measures this machine, with the pauses since a time of the run */
     Steadiness(RunRequest request, LiveStats liveStats, LongFunction<MachineLoad> machineSince) {
-        this.limits =
-                SteadyLimits.of(request.drill(), request.plan().prediction().allowed());
+        this.limits = SteadyLimits.of(request.drill(), request.plan().prediction());
         this.wait = request.calmWait();
         this.liveStats = liveStats;
         this.machineSince = machineSince;

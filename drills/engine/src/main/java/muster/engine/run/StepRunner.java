@@ -23,7 +23,7 @@ import muster.engine.history.Event;
 import muster.engine.history.Interval;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of a drill in order. However a step ends, its faults are recovered in reverse order. */
@@ -53,7 +53,7 @@ final class StepRunner {
     private final RecordingCheck recordingCheck;
     private final ActionRunner actionRunner;
     private final Deque<Member> hit = new ArrayDeque<>();
-    private final Terminology terms;
+    private final StoreKind store;
     private final @Nullable ProgramWatch program;
     private int injections;
     private long steadySteps;
@@ -68,7 +68,7 @@ final class StepRunner {
      */
     StepRunner(
             InjectionContext injectionContext,
-            Terminology terms,
+            StoreKind store,
             @Nullable ProgramWatch program,
             LiveStats liveStats,
             Steadiness steadiness,
@@ -76,7 +76,7 @@ final class StepRunner {
             BooleanSupplier warm,
             BooleanSupplier finished,
             RecordingCheck recordingCheck) {
-        this.terms = terms;
+        this.store = store;
         this.steadiness = steadiness;
         this.load = load;
         this.warm = warm;
@@ -269,7 +269,7 @@ final class StepRunner {
     private void requireHealthy(Duration within) throws InterruptedException {
         long limit = now() + within.toNanos();
         while (true) {
-            Optional<String> problem = ClusterHealth.problem(inspect(), terms);
+            Optional<String> problem = ClusterHealth.problem(inspect(), store);
             if (problem.isEmpty()) {
                 return;
             }
@@ -335,7 +335,7 @@ final class StepRunner {
                 place,
                 "await",
                 "full redundancy within %d s".formatted(await.within().toSeconds())));
-        Redundancy redundancy = new Redundancy(injectionContext.site().members(), terms);
+        Redundancy redundancy = new Redundancy(injectionContext.site().members(), store);
         long limit = now() + await.within().toNanos();
         long lastMissing = now();
         while (true) {

@@ -34,6 +34,15 @@ class ChecksTest {
     }
 
     @Test
+    void writeGap_withoutAPrediction_isUndecidedUnlessItsLimitIsFixed() {
+        Evidence unpredicted =
+                outage().predicts(new Prediction.None()).ended(5_100).build();
+
+        undecided(new WriteGap(new DurationLimit.Predicted()), unpredicted, "Give a fixed limit");
+        holds(new WriteGap(millis(1_500)), unpredicted, "1.01 s ± 0.004 s");
+    }
+
+    @Test
     void writeGap_isBrokenBeyondLimitAndNamesWrites() {
         broken(
                 new WriteGap(millis(900)),

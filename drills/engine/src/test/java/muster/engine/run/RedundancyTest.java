@@ -5,18 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.LeadershipView;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import org.junit.jupiter.api.Test;
 
 class RedundancyTest {
 
-    private final Redundancy redundancy = new Redundancy(ScriptedSite.working(3).members(), Terminology.of("etcd"));
+    private final Redundancy redundancy = new Redundancy(ScriptedSite.working(3).members(), StoreKind.ETCD);
 
     @Test
     void unreachableMember_isReportedAsMissing() {
         assertThat(redundancy.judge(new LeadershipView(List.of(
                         Sights.state("m1", "m1", 0, 9, 9), Sights.state("m2", "m1", 0, 9, 9), Sights.dead("m3")))))
                 .isEqualTo(new Redundancy.State(false, "m3 does not answer"));
+    }
+
+    @Test
+    void storeWithoutALeader_isFullOnceEveryMemberAnswers() {
+        Redundancy peers = new Redundancy(ScriptedSite.working(2).members(), StoreKind.NODES);
+
+        assertThat(peers.judge(new LeadershipView(List.of(Sights.alone("m1"), Sights.dead("m2")))))
+                .isEqualTo(new Redundancy.State(false, "m2 does not answer"));
+        assertThat(peers.judge(new LeadershipView(List.of(Sights.alone("m1"), Sights.alone("m2")))))
+                .isEqualTo(new Redundancy.State(true, "every node answers"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.error.KubernetesError;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesStore implements Store {
 
     /** The name of this store in a drill. */
-    public static final String NAME = "kubernetes";
+    public static final String NAME = StoreKind.KUBERNETES.id();
 
     /**
      * Longer than etcd's own request timeout of 5 s + 2 x election timeout, which is 15 s with the timers of K3s.

@@ -3,6 +3,7 @@ package muster.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import muster.engine.cluster.Call;
+import muster.engine.history.StoreKind;
 
 /**
  * Work of the control plane that only one server does at a time: the holder of a lease. An object requests the
@@ -11,7 +12,7 @@ import muster.engine.cluster.Call;
 public enum LeasedWork {
     /** The scheduler assigns a pod to a node. */
     SCHEDULING(
-            "k3s-scheduler",
+            StoreKind.K3S_SCHEDULER.id(),
             "kube-scheduler",
             "/api/v1",
             "pods",
@@ -29,7 +30,7 @@ public enum LeasedWork {
 
     /** The ReplicaSet controller in the controller-manager observes a ReplicaSet with 0 replicas. */
     CONTROLLING(
-            "k3s-controllers",
+            StoreKind.K3S_CONTROLLERS.id(),
             "kube-controller-manager",
             "/apis/apps/v1",
             "replicasets",

@@ -19,6 +19,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.error.KubernetesError;
 
@@ -31,7 +32,7 @@ import muster.kubernetes.error.KubernetesError;
 public final class PodStore implements Store {
 
     /** The name of this store in a drill. */
-    public static final String NAME = "k3s-pods";
+    public static final String NAME = StoreKind.K3S_PODS.id();
 
     /** The namespace of its pods. */
     public static final String NAMESPACE = RegisterMap.NAMESPACE;

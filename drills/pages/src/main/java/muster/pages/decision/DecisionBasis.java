@@ -182,7 +182,7 @@ public record DecisionBasis(DrillDecision decision, String site, List<JudgedRun>
                 .findFirst()
                 .map(other -> UserException.usage(
                         PageError.ONE_OPTION_MEASURED.with(measured.name(), other.name()),
-                        MeasuredOption.command(other, facts.drill(), facts.site())))
+                        MeasuredOption.command(other, facts.drill(), facts.kind(), facts.site())))
                 .orElseGet(() -> UserException.usage(
                         PageError.RUN_WITHOUT_DECISION.with(facts.drill()), "muster adr postgres-durability"));
     }

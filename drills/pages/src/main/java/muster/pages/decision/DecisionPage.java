@@ -160,7 +160,7 @@ final class DecisionPage {
                                 .map(cell -> table.kind().title() + " " + cell))
                         .collect(Collectors.joining("; ", Markdown.escape(failure) + ": ", ".")))
                 .toList();
-        String drill = basis.runs().getLast().findings().facts().drill();
+        RunFacts newest = basis.runs().getLast().findings().facts();
         return new OptionSection(
                 option.name(),
                 option.guarantee(),
@@ -168,7 +168,8 @@ final class DecisionPage {
                 evidence,
                 option.drills().isEmpty()
                         ? ""
-                        : MeasuredOption.command(option, drill, basis.site()).text());
+                        : MeasuredOption.command(option, newest.drill(), newest.kind(), basis.site())
+                                .text());
     }
 
     /** Returns the command that makes the runs that a comparison needs; empty if they need several labs, or a site. */

@@ -13,6 +13,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
 import muster.engine.history.Prediction;
 import muster.engine.history.RunFacts;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
@@ -89,7 +90,12 @@ record MeasuredOption(
     static boolean inUsualLab(DecisionOption option) {
         return option.members() == 0
                 && option.timers().isEmpty()
-                && option.drills().stream().anyMatch(drill -> !CLUSTERS_ONLY.contains(drill.split("-", 2)[0]));
+                && option.drills().stream().anyMatch(drill -> !needsCluster(drill));
+    }
+
+    /** A decision knows its other drills only by name. */
+    private static boolean needsCluster(String drill) {
+        return CLUSTERS_ONLY.contains(drill.split("-", 2)[0]);
     }
 
     private static boolean fits(DecisionOption option, RunFacts facts) {
@@ -132,22 +138,24 @@ record MeasuredOption(
      * Returns the command that measures an option.
      *
      * @param usual the drill to run if it measures this option
+     * @param store the store whose members the decision counts
      * @param site the site that the decision is about
      */
-    static Suggestion command(DecisionOption option, String usual, String site) {
+    static Suggestion command(DecisionOption option, String usual, StoreKind store, String site) {
         String drill = option.drills().contains(usual) ? usual : option.drills().getFirst();
         Suggestion run = Suggestion.of("muster run %s", drill);
         if (!option.timers().isEmpty()) {
             return Suggestion.of("%s --timers %s", run, option.timers());
         }
-        String kind = drill.split("-", 2)[0];
-        if (option.members() > 0 && kind.equals("etcd")) {
-            return Suggestion.of("%s --etcd %d", run, option.members());
+        if (option.members() > 0) {
+            return switch (needsCluster(drill) ? StoreKind.Service.NONE : store.service()) {
+                case ETCD -> Suggestion.of("%s --etcd %d", run, option.members());
+                case POSTGRES -> Suggestion.of("%s --postgres %d", run, option.members());
+                case NODES -> Suggestion.of("%s --nodes %d", run, option.members());
+                case NONE -> Suggestion.of("%s --site NAME", run);
+            };
         }
-        if (option.members() > 0 && kind.equals("postgres")) {
-            return Suggestion.of("%s --postgres %d", run, option.members());
-        }
-        if (option.members() > 0 || (site.equals("lab") && CLUSTERS_ONLY.contains(kind))) {
+        if (site.equals("lab") && needsCluster(drill)) {
             return Suggestion.of("%s --site NAME", run);
         }
         return site.equals("lab") ? run : Suggestion.of("%s --site %s", run, site);

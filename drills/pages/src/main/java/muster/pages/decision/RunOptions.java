@@ -42,7 +42,7 @@ public record RunOptions(
                                 .noneMatch(each -> each.option().equals(option)))
                         .map(option -> new OptionCommand(
                                 option.name(),
-                                MeasuredOption.command(option, facts.drill(), facts.site())
+                                MeasuredOption.command(option, facts.drill(), facts.kind(), facts.site())
                                         .text()))
                         .toList());
     }
@@ -52,7 +52,8 @@ public record RunOptions(
         return drill.decision().options().stream()
                 .map(option -> new OptionCommand(
                         option.name(),
-                        MeasuredOption.command(option, drill.name(), "lab").text()))
+                        MeasuredOption.command(option, drill.name(), drill.kind(), "lab")
+                                .text()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package muster.pages.picture;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.history.OperationList;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Terminology;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
@@ -37,7 +38,7 @@ record PictureFrame(Report report, TimeAxis axis, String id) {
         List<Row> rows = new ArrayList<>();
         findings.lanes().forEach(lane -> rows.add(new Row(lane.member(), terms, lane)));
         for (Findings.SecondaryFindings secondary : findings.secondary()) {
-            String kind = secondary.store().equals("etcd") ? "etcd" : "API";
+            String kind = StoreKind.of(secondary.store()) == StoreKind.ETCD ? "etcd" : "API";
             secondary
                     .lanes()
                     .forEach(lane -> rows.add(

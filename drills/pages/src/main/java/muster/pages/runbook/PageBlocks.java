@@ -11,6 +11,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
+import muster.engine.history.StoreKind;
 
 /**
  * The code blocks of a drill's page for one kind of site.
@@ -46,7 +47,7 @@ public final class PageBlocks {
 
     public PageBlocks(Drill drill, SiteKind kind) {
         runbook = drill.runbook();
-        postgres = drill.store().equals("postgres");
+        postgres = drill.kind().service() == StoreKind.Service.POSTGRES;
         pods = postgres && kind == SiteKind.k3s;
         commands = new SiteCommands(pods ? List.of("k3s", "pods") : List.of(kind.name()));
         List<Where> named = runbook.mitigate().stream().map(RunbookStep::where).toList();

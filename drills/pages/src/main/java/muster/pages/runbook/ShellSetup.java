@@ -1,6 +1,7 @@
 package muster.pages.runbook;
 
 import muster.engine.drill.Drill;
+import muster.engine.history.StoreKind;
 
 /** Where a reader opens a shell on each kind of site, in Markdown. */
 final class ShellSetup {
@@ -22,7 +23,7 @@ final class ShellSetup {
     private ShellSetup() {}
 
     static String of(SiteKind kind, Drill drill) {
-        boolean postgres = drill.store().equals("postgres");
+        boolean postgres = drill.kind().service() == StoreKind.Service.POSTGRES;
         String where = switch (kind) {
             case k3s -> postgres ? K3S_POSTGRES : K3S_ETCD;
             case hosts -> HOSTS;

@@ -5,6 +5,7 @@ import java.util.Set;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
 import muster.engine.fault.RequestedSwitchover;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 
 /** A kind of site. Its commands, paths and units replace the names in braces of a runbook. The names are those on the command line. */
@@ -18,15 +19,15 @@ public enum SiteKind {
 
     /** Returns the kind of site for which a drill's page is useful to most operators. */
     public static SiteKind defaultFor(Drill drill) {
-        if (drill.onProgram()) {
+        if (drill.kind().labOnly()) {
             return lab;
         }
-        return drill.store().equals("postgres") && !needsKubernetes(drill) ? hosts : k3s;
+        return drill.kind() == StoreKind.POSTGRES && !needsKubernetes(drill) ? hosts : k3s;
     }
 
     /** Returns the kinds of site on which a drill's failure can happen. */
     public static Set<SiteKind> of(Drill drill) {
-        if (drill.onProgram()) {
+        if (drill.kind().labOnly()) {
             return EnumSet.of(lab);
         }
         return needsKubernetes(drill) ? EnumSet.of(k3s) : EnumSet.allOf(SiteKind.class);
@@ -39,14 +40,14 @@ public enum SiteKind {
 
     /** Returns whether a drill can run only in Kubernetes. */
     private static boolean needsKubernetes(Drill drill) {
-        return !(drill.store().equals("etcd") || drill.store().equals("postgres"))
+        return drill.kind().service() == StoreKind.Service.NONE
                 || drill.name().startsWith("k3s-")
                 || drill.injects().stream().anyMatch(inject -> inject.fault() instanceof RequestedSwitchover);
     }
 
     /** Describes the servers of this kind that a drill breaks. */
     public String title(Drill drill) {
-        boolean postgres = drill.store().equals("postgres");
+        boolean postgres = drill.kind() == StoreKind.POSTGRES;
         return switch (this) {
             case k3s -> postgres ? "PostgreSQL in pods" : "K3s servers with embedded etcd";
             case hosts -> postgres ? "hosts with Debian's PostgreSQL" : "hosts with systemd and Debian's etcd";
@@ -57,13 +58,13 @@ public enum SiteKind {
     /** Returns whether Muster can inject the fault of a drill on this kind of site, so that the measured times are not those of a person. */
     public boolean measures(Drill drill) {
         return this != hosts
-                || !drill.store().equals("postgres")
+                || drill.kind() != StoreKind.POSTGRES
                 || HostPostgresDrill.obstacle(drill).isEmpty();
     }
 
     /** Describes the servers on which a page of this kind was recorded, by what every recording proves. */
     String servers(Drill drill) {
-        boolean postgres = drill.store().equals("postgres");
+        boolean postgres = drill.kind() == StoreKind.POSTGRES;
         return switch (this) {
             case k3s -> postgres ? "PostgreSQL in pods" : "servers with systemd, and K3s's units and paths";
             case hosts -> "servers with systemd";

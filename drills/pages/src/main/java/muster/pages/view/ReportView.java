@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.history.Member;
 import muster.engine.history.RunFacts;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.CheckResult;
@@ -47,15 +48,6 @@ public record ReportView(
                     "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    private static final Section MESSAGES = new Section(
-            "messages",
-            "The messages around each fault",
-            List.of(
-                    new PageBlock.Paragraph(
-                            "Each line is a message, and a dot its arrival. Blue ones come from a leader, purple ones ask for or grant a vote, and a"
-                                    + " cross marks one that was lost. To explore them: muster timeline --shiviz FILE."),
-                    new PageBlock.PictureBlock(PageBlock.Figure.MESSAGES)));
-
     /** Creates the contents from a report. */
     public static ReportView of(Report report, Attachments attachments) {
         Findings findings = report.findings();
@@ -69,7 +61,7 @@ public record ReportView(
             sections.addAll(new WriteSection(report).sections());
         }
         if (findings.facts().kind().program() && report.evidence().faultWindow().isPresent()) {
-            sections.add(MESSAGES);
+            sections.add(messages(findings.facts().kind()));
         }
         sections.addAll(new CheckDetailSection(report).sections());
         sections.addAll(new LatencySection(report).sections());
@@ -86,6 +78,20 @@ public record ReportView(
                 PictureTables.stretches(report),
                 findings.ofClientProgram() ? List.of() : List.of(PictureTables.seconds(report)),
                 sections);
+    }
+
+    private static Section messages(StoreKind store) {
+        String colours = store.leader() == StoreKind.Leader.NONE
+                ? ""
+                : " Blue ones come from a leader, and purple ones ask for or grant a vote.";
+        return new Section(
+                "messages",
+                "The messages around each fault",
+                List.of(
+                        new PageBlock.Paragraph(
+                                "Each line is a message, and a dot its arrival. A cross marks one that was lost.%s To explore them: muster timeline --shiviz FILE."
+                                        .formatted(colours)),
+                        new PageBlock.PictureBlock(PageBlock.Figure.MESSAGES)));
     }
 
     /** Returns the start time of a run by the wall clock. */
@@ -116,8 +122,11 @@ public record ReportView(
         if (facts.kind().program()) {
             return "the program's own";
         }
+        if (facts.kind().leader() == StoreKind.Leader.PROMOTED) {
+            return "none: this store has no elections";
+        }
         return timers == null
-                ? "none: this store has no elections"
+                ? "not known"
                 : "heartbeat %d ms, election %d ms"
                         .formatted(
                                 timers.heartbeat().toMillis(), timers.election().toMillis());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import muster.engine.check.Quantities;
 import muster.engine.history.Interval;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Gap;
 import muster.engine.report.Findings.SecondaryFindings;
@@ -97,7 +98,7 @@ final class SharedNodeSection {
         if (gap.kind().equals("writes")) {
             return "writes";
         }
-        return secondary.store().equals("k3s-pods") ? "answers of the pod on it" : "local reads";
+        return StoreKind.of(secondary.store()) == StoreKind.K3S_PODS ? "answers of the pod on it" : "local reads";
     }
 
     private static String length(Gap gap) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
+import muster.engine.history.StoreKind;
 import muster.engine.json.Json;
 import muster.engine.report.JudgedRun;
 import muster.engine.workload.VariantComparison;
@@ -20,18 +21,21 @@ class MeasuredOptionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "etcd-leader-kill, 0, k3s, lab, --timers k3s",
-        "etcd-quorum-loss, 5, '', home, --etcd 5",
-        "postgres-disk-full, 3, '', lab, --postgres 3",
-        "k3s-server-kill, 5, '', home, --site NAME",
-        "patroni-switchover, 0, '', lab, --site NAME",
-        "postgres-failover, 0, '', home, --site home"
+        "etcd-leader-kill, ETCD, 0, k3s, lab, --timers k3s",
+        "etcd-quorum-loss, ETCD, 5, '', home, --etcd 5",
+        "my-kill, ETCD, 5, '', lab, --etcd 5",
+        "postgres-disk-full, POSTGRES, 3, '', lab, --postgres 3",
+        "my-election, RAFT_NODES, 3, '', lab, --nodes 3",
+        "my-api, KUBERNETES, 5, '', home, --site NAME",
+        "k3s-server-kill, ETCD, 5, '', home, --site NAME",
+        "patroni-switchover, POSTGRES, 0, '', lab, --site NAME",
+        "postgres-failover, POSTGRES, 0, '', home, --site home"
     })
     void command_startsTheClusterThatTheOptionNeeds(
-            String drill, int members, String timers, String site, String options) {
+            String drill, StoreKind store, int members, String timers, String site, String options) {
         DecisionOption option = new DecisionOption("an option", List.of(drill), members, timers, "");
 
-        assertThat(MeasuredOption.command(option, "another-drill", site).text())
+        assertThat(MeasuredOption.command(option, "another-drill", store, site).text())
                 .isEqualTo("muster run %s %s".formatted(drill, options));
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
+import muster.engine.history.StoreKind;
 import muster.engine.history.Timers;
 import muster.engine.json.StoredNames;
 import muster.engine.report.Figure;
@@ -271,7 +272,9 @@ public record ComparisonView(
     private static String timers(ScenarioCost side) {
         Timers timers = side.timers();
         if (timers == null) {
-            return side.measured() ? "no elections" : NONE;
+            return side.measured() && StoreKind.of(side.store()).leader() == StoreKind.Leader.PROMOTED
+                    ? "no elections"
+                    : NONE;
         }
         return "%d/%d ms"
                 .formatted(timers.heartbeat().toMillis(), timers.election().toMillis());

@@ -1,5 +1,7 @@
 package muster.study.comparison;
 
+import muster.engine.history.StoreKind;
+
 /** A kind of failure, with the drill that reproduces it in each store. */
 public enum Scenario {
     /** The process of the leader, or of the primary, is killed. */
@@ -39,9 +41,9 @@ public enum Scenario {
      * @throws IllegalArgumentException if there is no such drill
      */
     public String drill(String store) {
-        return switch (store) {
-            case "etcd" -> etcd;
-            case "postgres" -> postgres;
+        return switch (StoreKind.of(store)) {
+            case ETCD -> etcd;
+            case POSTGRES -> postgres;
             default -> throw new IllegalArgumentException("no drill of %s: %s".formatted(store, title));
         };
     }

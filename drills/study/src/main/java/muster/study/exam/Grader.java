@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import muster.engine.history.Evidence;
 import muster.engine.history.ServerLog;
 import muster.engine.history.StatusSample;
+import muster.engine.history.StoreKind;
 import muster.pages.runbook.SiteKind;
 
 /** Grades an exam from the evidence of its run. A pure function: the same evidence always yields the same grades. */
@@ -40,7 +41,7 @@ public final class Grader {
 
     private static List<Grade> grade(Evidence evidence, List<ServerLog> logs, boolean ended) {
         Evidence etcd = evidence.secondary().stream()
-                .filter(secondary -> secondary.facts().store().equals("etcd"))
+                .filter(secondary -> secondary.facts().kind() == StoreKind.ETCD)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "%s did not observe etcd".formatted(evidence.facts().run())));

@@ -1,6 +1,7 @@
 package muster.study.exam;
 
 import java.util.List;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
 
@@ -29,7 +30,7 @@ public record IncidentLesson(String text, String drill) {
                 .filter(state -> state.equals("leader") || state.equals("follower"))
                 .limit(1)
                 .anyMatch("leader"::equals);
-        return of(incident.kind(), store.equals("postgres"), led);
+        return of(incident.kind(), StoreKind.of(store) == StoreKind.POSTGRES, led);
     }
 
     /** @param led true if the member was the leader or the primary */

@@ -12,7 +12,7 @@ import muster.engine.fault.NodeFault;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import muster.engine.run.ClusterHealth;
 import muster.sites.OpenCluster;
 import muster.study.error.StudyError;
@@ -125,7 +125,7 @@ public record ExamSite(OpenCluster postgres, OpenCluster etcd) {
     }
 
     private static Optional<String> problem(OpenCluster cluster, LeadershipView view) {
-        return ClusterHealth.problem(view, Terminology.of(cluster.store().name()));
+        return ClusterHealth.problem(view, StoreKind.of(cluster.store().name()));
     }
 
     private static boolean isSplit(LeadershipView servers) {

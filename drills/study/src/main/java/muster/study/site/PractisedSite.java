@@ -11,7 +11,7 @@ import muster.engine.error.CodedException;
 import muster.engine.fault.NodeFault;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
-import muster.engine.history.Terminology;
+import muster.engine.history.StoreKind;
 import muster.engine.run.ArmedFaults;
 import muster.engine.run.ClusterHealth;
 import muster.kubernetes.pods.PodSet;
@@ -188,7 +188,7 @@ public final class PractisedSite implements PracticeCluster, AutoCloseable {
 
     private static Optional<String> problem(OpenCluster cluster) throws InterruptedException {
         return ClusterHealth.problem(
-                cluster.status(), Terminology.of(cluster.store().name()));
+                cluster.status(), StoreKind.of(cluster.store().name()));
     }
 
     /** Closes the PostgreSQL cluster. */

@@ -11,6 +11,7 @@ import muster.engine.history.Interval;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.StoreKind;
 import muster.engine.history.TraceContext;
 
 /** Creates the spans for a sample of the calls. The calls to each member have a common parent span. */
@@ -65,7 +66,7 @@ final class CallSpans {
                         "%s %s".formatted(kind, op.key()),
                         new Interval(op.sentNanos(), end(op)))
                 .call()
-                .with("db.system.name", store.equals("postgres") ? "postgresql" : store)
+                .with("db.system.name", StoreKind.of(store) == StoreKind.POSTGRES ? "postgresql" : store)
                 .with("db.operation.name", kind)
                 .with("muster.operation", op.id())
                 .with("muster.client", op.client())
