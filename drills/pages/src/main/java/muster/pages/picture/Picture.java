@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import muster.engine.check.node.FaultPeriod;
 import muster.engine.history.Evidence.FaultRecord;
 import muster.engine.history.Interval;
 import muster.engine.history.OperationList;
@@ -119,7 +121,7 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         return svg.close().toString();
     }
 
-    /** Like {@link #draw}, with the roles alone, on an axis that counts from the left edge. */
+    /** Like {@link #draw}, with the faults and the roles alone, on an axis that counts from the left edge. */
     public String drawRoles(int width, String id) {
         List<PictureFrame.Row> rows = PictureFrame.rows(report);
         double left = width < NARROW ? 50 : Math.clamp(LanePicture.nameWidth(rows), 64, 110);
@@ -127,14 +129,19 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
                 fromNanos + SHORTEST_NANOS, Math.min(toNanos, report.evidence().stepsEndNanos()));
         PictureFrame frame = new PictureFrame(report, new TimeAxis(fromNanos, until, fromNanos, left, width - 10), id);
         Legend legend = Legend.ofRoles(frame);
-        double bottom = LanePicture.height(rows.size());
+        List<FaultPeriod> faults = FaultPeriod.of(report.evidence()).stream()
+                .filter(fault -> !fault.nested() && fault.overlaps(fromNanos, until))
+                .toList();
+        double top = faults.isEmpty() ? 0 : FAULT_BAR;
+        double bottom = top + LanePicture.height(rows.size());
         Svg svg = open(
                 width,
                 bottom + AXIS + legend.height(width),
                 id,
                 "Roles: %s.".formatted(rows.stream().map(Picture::parts).collect(Collectors.joining("; "))));
-        time(svg, frame.axis(), 0, bottom);
-        new LanePicture(frame, 0).draw(svg);
+        faults.forEach(fault -> band(svg, frame.axis(), fault, bottom));
+        time(svg, frame.axis(), top, bottom);
+        new LanePicture(frame, top).draw(svg);
         legend.draw(svg, bottom + AXIS, width);
         return svg.close().toString();
     }
@@ -178,6 +185,20 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         } else {
             svg.text(x - 6, 12, "fault-beside end", text);
         }
+    }
+
+    /** Draws one of several faults. A label beside the bar would run into the next one, so it is shortened or left to the tooltip. */
+    private static void band(Svg svg, TimeAxis axis, FaultPeriod fault, double bottom) {
+        double x = axis.x(fault.fromNanos());
+        double width = Math.max(1, axis.x(fault.untilNanos()) - x);
+        svg.open("g").textElement("title", fault.describe());
+        svg.rectangle(x, 0, width, bottom, "class", "fault");
+        svg.rectangle(x, 0, width, FAULT_BAR - 4, "class", "fault-bar");
+        Stream.of(fault.describe(), fault.fault())
+                .filter(text -> text.length() * 7 + 12 < width)
+                .findFirst()
+                .ifPresent(text -> svg.text(x + 6, 12, "fault-label", text));
+        svg.close();
     }
 
     private String describeFault() {
