@@ -1,6 +1,7 @@
 package muster.cli.screen;
 
 import java.util.List;
+import muster.engine.command.Advice;
 
 /**
  * One part of a status, such as that of one store. All parts have the same order: the state, what is wrong, what to do, tables, and then
@@ -44,6 +45,19 @@ final class StatusSection {
             line(urgent, "next", text);
         } else {
             urgent.append("  next\n    ").append(text).append('\n');
+        }
+    }
+
+    /** Adds a destructive step after its condition and its cost. Its command is indented further than the steps to take now. */
+    void lastResort(Advice.LastResort step) {
+        line(urgent, "last resort", "only if %s. Cost: %s.".formatted(step.condition(), step.cost()));
+        urgent.append("      ").append(Paragraph.line(step.command())).append('\n');
+    }
+
+    /** Adds what this kind of look does not see, unless the list is empty. */
+    void notExamined(List<String> subjects) {
+        if (!subjects.isEmpty()) {
+            line(details, "not checked", String.join(", ", subjects));
         }
     }
 
