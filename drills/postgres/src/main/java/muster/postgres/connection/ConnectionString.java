@@ -30,6 +30,7 @@ public final class ConnectionString {
             Map.entry("sslcert", "PGSSLCERT"),
             Map.entry("sslkey", "PGSSLKEY"),
             Map.entry("sslcrl", "PGSSLCRL"),
+            Map.entry("ssl_min_protocol_version", "PGSSLMINPROTOCOLVERSION"),
             Map.entry("channel_binding", "PGCHANNELBINDING"),
             Map.entry("gssencmode", "PGGSSENCMODE"),
             Map.entry("krbsrvname", "PGKRBSRVNAME"),

@@ -1,6 +1,7 @@
 package muster.postgres.connection;
 
 import java.util.Map;
+import java.util.Objects;
 import muster.engine.error.UserException;
 import muster.postgres.error.PostgresError;
 import org.jspecify.annotations.Nullable;
@@ -10,15 +11,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user the role, unless a server's address names one
  * @param password the role's password; null if it needs none, or if {@code ~/.pgpass} or {@code PGPASSFILE} has it
- * @param sslMode like libpq's {@code PGSSLMODE}, unless a server's address sets it; null for {@code prefer}
+ * @param variables libpq's environment variables for TLS and authentication, such as {@code PGSSLMODE}; a server's address precedes them
  * @param services the files with the password of a service that an address names
  */
 public record PostgresAccess(
-        String user, @Nullable String password, @Nullable String sslMode, ServiceFiles services) {
+        String user, @Nullable String password, Map<String, String> variables, ServiceFiles services) {
 
-    /** For addresses that name no service. */
+    public PostgresAccess {
+        variables = Map.copyOf(variables);
+    }
+
+    /**
+     * For connections to which the operator's settings and files do not apply.
+     *
+     * @param sslMode null for {@code prefer}
+     */
     public PostgresAccess(String user, @Nullable String password, @Nullable String sslMode) {
-        this(user, password, sslMode, ServiceFiles.NONE);
+        this(
+                user,
+                password,
+                Map.of("PGSSLMODE", Objects.requireNonNullElse(sslMode, ""), "HOME", "/nonexistent"),
+                ServiceFiles.NONE);
     }
 
     /** Uses TLS if the server supports it. */
@@ -32,7 +45,7 @@ public record PostgresAccess(
     }
 
     /**
-     * Returns the same credentials that libpq would use: {@code PGUSER} or the account's name, {@code PGPASSWORD} and {@code PGSSLMODE}.
+     * Returns the same credentials that libpq would use: {@code PGUSER} or the account's name, {@code PGPASSWORD} and the settings of TLS.
      * Use them only for servers that the operator named.
      *
      * @throws UserException if the value of {@code PGSSLMODE} is invalid
@@ -46,7 +59,7 @@ public record PostgresAccess(
         return new PostgresAccess(
                 environment.getOrDefault("PGUSER", account),
                 environment.get("PGPASSWORD"),
-                tls,
+                SecuritySettings.variables(environment),
                 ServiceFiles.of(environment));
     }
 

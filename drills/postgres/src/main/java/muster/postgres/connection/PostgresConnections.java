@@ -4,12 +4,15 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
+import javax.net.ssl.SSLException;
+import muster.postgres.connection.TypedAddresses.RefusedAddress;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
@@ -38,18 +41,6 @@ public final class PostgresConnections {
     private static final String OWN_SETTINGS =
             "-c role=none -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
                     + " -c lock_timeout=0 -c default_transaction_read_only=off -c row_security=off";
-
-    /** The default of libpq. */
-    private static final String USUAL_TLS = "prefer";
-
-    /** The modes that verify the server's certificate. */
-    private static final Set<String> PROVING_TLS = Set.of("verify-ca", "verify-full");
-
-    /**
-     * Forbids sending the password in clear text or as an MD5 hash, which is as good as the password. SCRAM does not reveal the password to
-     * the server.
-     */
-    private static final String NO_PASSWORD_SENT = "!password,!md5";
 
     private static final Driver DRIVER = new Driver();
 
@@ -119,26 +110,36 @@ public final class PostgresConnections {
         return connectToSender(server, properties, silence);
     }
 
-    private static Connection connectToSender(URI server, Properties properties, Duration silence) throws SQLException {
+    private Connection connectToSender(URI server, Properties properties, Duration silence) throws SQLException {
         PGProperty.REPLICATION.set(properties, "database");
         PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
         return connect(server, properties, silence);
     }
 
-    private static Connection connect(URI server, Properties properties, Duration silence) throws SQLException {
+    private Connection connect(URI server, Properties properties, Duration silence) throws SQLException {
+        List<Properties> attempts;
+        try {
+            attempts =
+                    security(server).attempts(ServerAddress.socketFolder(server).isPresent());
+        } catch (RefusedAddress e) {
+            throw new SQLException(e.getMessage(), PostgresOutcomes.NOT_LET_IN, new SSLException(e));
+        }
         Connection connection;
         try {
-            connection = DRIVER.connect(url(server), properties);
-        } catch (SQLException e) {
-            throw PostgresOutcomes.asksForPlainPassword(e)
-                    ? new SQLException(
-                            "it requests the password in clear text or as an MD5 hash, and its identity is not verified",
-                            PostgresOutcomes.NOT_LET_IN,
-                            e)
-                    : e;
-        }
-        if (connection == null) {
-            throw new IllegalArgumentException("%s is not an IP address of a PostgreSQL server".formatted(server));
+            connection = attempt(server, properties, attempts.getFirst());
+        } catch (SQLException first) {
+            if (attempts.size() == 1 || !PostgresOutcomes.mayDependOnTls(first)) {
+                throw first;
+            }
+            try {
+                connection = attempt(server, properties, attempts.getLast());
+            } catch (SQLException second) {
+                // A server that demands TLS says nothing of why the attempt with TLS failed.
+                throw String.valueOf(second.getMessage()).matches("(?s).*(no encryption|SSL off).*")
+                                && !String.valueOf(first.getMessage()).contains("does not support SSL")
+                        ? first
+                        : second;
+            }
         }
         try {
             setSilence(connection, silence);
@@ -147,6 +148,35 @@ public final class PostgresConnections {
             throw e;
         }
         return connection;
+    }
+
+    private static Connection attempt(URI server, Properties common, Properties security) throws SQLException {
+        Properties properties = new Properties();
+        properties.putAll(common);
+        properties.putAll(security);
+        try {
+            Connection connection = DRIVER.connect(url(server), properties);
+            if (connection == null) {
+                throw new IllegalArgumentException("%s is not an IP address of a PostgreSQL server".formatted(server));
+            }
+            return connection;
+        } catch (SQLException e) {
+            if (e.getCause() instanceof CertificateVerifier.Rejected rejected) {
+                throw new SQLException(rejected.getMessage(), PostgresOutcomes.NOT_LET_IN, new SSLException(e));
+            }
+            if (!PostgresOutcomes.asksForPlainPassword(e)) {
+                throw e;
+            }
+            throw security.containsKey(SecuritySettings.OWN_METHODS)
+                    ? new SQLException(
+                            "its method of authentication is not one that require_auth (PGREQUIREAUTH) allows",
+                            PostgresOutcomes.NOT_LET_IN,
+                            new SSLException(e))
+                    : new SQLException(
+                            "it requests the password in clear text or as an MD5 hash, and its identity is not verified",
+                            PostgresOutcomes.NOT_LET_IN,
+                            e);
+        }
     }
 
     /** Sets how long the server may take for each answer from now on. */
@@ -189,34 +219,35 @@ public final class PostgresConnections {
         if (purpose == Purpose.ADMIN) {
             PGProperty.OPTIONS.set(properties, OWN_SETTINGS);
         }
-        PGProperty.SSL_MODE.set(properties, Objects.requireNonNullElse(access.sslMode(), USUAL_TLS));
-        ServerAddress.parameters(server).forEach((name, value) -> {
-            if (name.startsWith("ssl")) {
-                properties.setProperty(name, value);
-            }
-        });
         Optional<String> sockets = ServerAddress.socketFolder(server);
         if (sockets.isPresent()) {
-            // As with libpq, there is no TLS on a socket.
-            PGProperty.SSL_MODE.set(properties, "disable");
             PGProperty.SOCKET_FACTORY.set(properties, UnixSockets.class.getName());
             PGProperty.SOCKET_FACTORY_ARG.set(properties, "%s/.s.PGSQL.%d".formatted(sockets.get(), server.getPort()));
-        }
-        if (!PROVING_TLS.contains(Objects.requireNonNull(PGProperty.SSL_MODE.getOrDefault(properties)))) {
-            PGProperty.REQUIRE_AUTH.set(properties, NO_PASSWORD_SENT);
         }
         return properties;
     }
 
-    /** A service that was removed from its file has no password, which the server then reports. */
+    private SecuritySettings security(URI server) {
+        Map<String, String> parameters = new HashMap<>(service(server));
+        parameters.putAll(ServerAddress.parameters(server));
+        return new SecuritySettings(parameters, access.variables());
+    }
+
     private @Nullable String password(URI server) {
-        String service = ServerAddress.parameters(server).get("service");
+        String own = ServerAddress.parameters(server).containsKey("service")
+                ? service(server).get("password")
+                : null;
+        return own == null ? access.password() : own;
+    }
+
+    /** A service that was removed from its file has no password, which the server then reports. */
+    private Map<String, String> service(URI server) {
+        String service = ServerAddress.parameters(server)
+                .getOrDefault("service", access.variables().getOrDefault("PGSERVICE", ""));
         try {
-            return service == null
-                    ? access.password()
-                    : access.services().find(service).get("password");
-        } catch (TypedAddresses.RefusedAddress _) {
-            return access.password();
+            return service.isEmpty() ? Map.of() : access.services().find(service);
+        } catch (RefusedAddress _) {
+            return Map.of();
         }
     }
 
@@ -227,7 +258,7 @@ public final class PostgresConnections {
     }
 
     /**
-     * Returns the role, the password and the TLS mode that {@link #open} uses for a server, without its address. The password may come from
+     * Returns the role, the password and those settings of TLS that name no file, as {@link #open} uses them for a server. The password may come from
      * {@code ~/.pgpass}.
      */
     public ConnectionString login(URI server) {
@@ -236,10 +267,13 @@ public final class PostgresConnections {
         if (password == null) {
             password = PgPassParser.getPassword(server.getHost(), String.valueOf(server.getPort()), "postgres", user);
         }
-        String tls = ServerAddress.parameters(server).getOrDefault("sslmode", access.sslMode());
         ConnectionString login = ConnectionString.empty().with("user", user);
         login = password == null ? login : login.with("password", password);
-        return tls == null ? login : login.with("sslmode", tls);
+        SecuritySettings security = security(server);
+        for (String name : List.of("sslmode", "ssl_min_protocol_version", "channel_binding")) {
+            login = security.get(name).isEmpty() ? login : login.with(name, security.get(name));
+        }
+        return login;
     }
 
     /** Describes how connections are opened, one fact per line. */

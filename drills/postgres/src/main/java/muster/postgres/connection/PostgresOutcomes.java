@@ -123,6 +123,14 @@ public final class PostgresOutcomes {
         return String.valueOf(error.getMessage()).contains("requireAuth");
     }
 
+    /** True if a connection that failed with this error may succeed with TLS switched on or off. */
+    static boolean mayDependOnTls(SQLException error) {
+        return !silent(error)
+                && !connectionRefused(error)
+                && (NOT_LET_IN.equals(error.getSQLState())
+                        || String.valueOf(error.getMessage()).contains("SSL"));
+    }
+
     /**
      * Suggests what to do if a server rejects the role.
      *

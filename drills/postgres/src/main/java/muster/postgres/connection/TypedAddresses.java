@@ -36,7 +36,6 @@ public final class TypedAddresses {
     /** After such a beginning, a comma leads to another host of the same URI. */
     private static final Pattern GOES_ON = Pattern.compile("(?s)[\\w:]+://[^/?]*|.*[?&](host|hostaddr|port)=[^&]*");
 
-    private static final List<String> TLS = List.of("sslmode", "sslrootcert", "sslcert", "sslkey");
     private static final Set<String> PLACE = Set.of("host", "hostaddr", "port", "dbname", "user", "service");
 
     /** These select among hosts, name the session or set limits. Muster asks every host, with its own name and limits. */
@@ -46,10 +45,7 @@ public final class TypedAddresses {
             hostRecheckSeconds connectTimeout loginTimeout socketTimeout tcpKeepAlive ApplicationName currentSchema prepareThreshold \
             reWriteBatchedInserts""".split(" "));
 
-    /** Muster does not use these, which is right unless they are required. */
-    private static final Set<String> OPTIONAL = Set.of("gssencmode", "channel_binding");
-
-    /** {@code PGUSER}, {@code PGPASSWORD} and {@code PGSSLMODE} belong to {@link PostgresAccess}. */
+    /** What a site stores with its addresses. {@link PostgresAccess} has the other variables, for each connection anew. */
     private static final Map<String, String> VARIABLES = Map.of(
             "host", "PGHOST",
             "hostaddr", "PGHOSTADDR",
@@ -57,9 +53,7 @@ public final class TypedAddresses {
             "dbname", "PGDATABASE",
             "sslrootcert", "PGSSLROOTCERT",
             "sslcert", "PGSSLCERT",
-            "sslkey", "PGSSLKEY",
-            "gssencmode", "PGGSSENCMODE",
-            "channel_binding", "PGCHANNELBINDING");
+            "sslkey", "PGSSLKEY");
 
     private final Map<String, String> environment;
 
@@ -187,8 +181,9 @@ public final class TypedAddresses {
         all.remove("service");
         if (!service.isEmpty()) {
             ServiceFiles.of(environment).find(service).forEach(all::putIfAbsent);
-            // The password stays in its file, in which each connection finds it by the service's name.
-            if (all.remove("password") != null) {
+            // The password stays in its file, in which each connection finds it by the service's name. Without a name,
+            // it would read PGSERVICE.
+            if (all.remove("password") != null || !service.equals(environment.getOrDefault("PGSERVICE", service))) {
                 all.put("service", service);
             }
         }
@@ -203,29 +198,22 @@ public final class TypedAddresses {
         }
         List<Member> servers = new ArrayList<>();
         for (int i = 0; i < hosts.length; i++) {
-            servers.add(
-                    server(hosts[i].isEmpty() ? USUAL_SOCKETS : hosts[i], port(ports[ports.length == 1 ? 0 : i]), all));
+            String host = hosts[i].isEmpty() ? USUAL_SOCKETS : hosts[i];
+            var _ = new SecuritySettings(all, environment).attempts(host.startsWith("/"));
+            servers.add(server(host, port(ports[ports.length == 1 ? 0 : i]), all));
         }
         return servers;
     }
 
-    private static void requireSupported(Map<String, String> all) throws RefusedAddress {
-        for (Map.Entry<String, String> each : all.entrySet()) {
-            String name = each.getKey();
-            boolean supported = PLACE.contains(name)
-                    || TLS.contains(name)
-                    || WITHOUT_EFFECT.contains(name)
-                    || (OPTIONAL.contains(name) && !each.getValue().equals("require"));
-            if (!supported) {
-                throw new RefusedAddress("Muster does not support the parameter %s%s"
-                        .formatted(name, OPTIONAL.contains(name) ? "=require" : ""));
+    private void requireSupported(Map<String, String> all) throws RefusedAddress {
+        for (String name : all.keySet()) {
+            if (!PLACE.contains(name)
+                    && !SecuritySettings.VARIABLES.containsKey(name)
+                    && !WITHOUT_EFFECT.contains(name)) {
+                throw new RefusedAddress("Muster does not support the parameter " + name);
             }
         }
-        String mode = all.getOrDefault("sslmode", "prefer");
-        if (!ServerAddress.isMode(mode)) {
-            throw new RefusedAddress(
-                    "sslmode %s is none of %s".formatted(mode, String.join(", ", ServerAddress.MODES)));
-        }
+        String mode = new SecuritySettings(all, environment).get("sslmode");
         if (all.containsKey("hostaddr") && all.containsKey("host") && mode.equals("verify-full")) {
             throw new RefusedAddress("Muster does not support hostaddr with sslmode=verify-full");
         }
@@ -245,7 +233,7 @@ public final class TypedAddresses {
         boolean socket = place.startsWith("/");
         String host = socket ? "localhost" : place.contains(":") ? "[" + place + "]" : place;
         Map<String, String> query = new LinkedHashMap<>(all);
-        query.keySet().removeIf(name -> !TLS.contains(name) && !name.equals("service"));
+        query.keySet().removeIf(name -> !SecuritySettings.VARIABLES.containsKey(name) && !name.equals("service"));
         if (socket) {
             query.put("host", place);
         }

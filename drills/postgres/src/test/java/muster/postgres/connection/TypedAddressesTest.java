@@ -48,7 +48,14 @@ class TypedAddressesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             host=a options=-cx=y             | the parameter options
-            a?channel_binding=require        | channel_binding=require
+            a?gssencmode=require             | gssencmode=require
+            a?sslcertmode=require            | sslcertmode=require
+            a?sslmode=strict                 | sslmode=strict
+            a?require_auth=md5               | require_auth=md5 leaves no method
+            host=a require_auth=md5,!none    | all with ! or none
+            host=/run requirepeer=postgres   | requirepeer=postgres
+            a?sslmode=require&sslrootcert=no | there is no file no
+            a?sslmode=require&sslrootcert=system | needs sslmode=verify-full
             a?socketFactory=x                | the parameter socketFactory
             a?pass%77ord=x                   | password
             host=a,b,c port=1,2              | 2 ports for 3 hosts
