@@ -70,6 +70,9 @@ final class PostgresSection {
             if (next != null && !shared) {
                 section.next(next);
             }
+            if (finding.lastResort() != null) {
+                section.lastResort(finding.lastResort());
+            }
         }
     }
 
@@ -95,6 +98,7 @@ final class PostgresSection {
                 .distinct()
                 .toList();
         section.detail("system", systems.isEmpty() ? "unknown" : String.join(", ", systems));
+        section.notExamined(status.notExamined());
     }
 
     /** Returns the table. If the names are long, leaves out the last columns, so that it fits the width of all output. */

@@ -3,6 +3,7 @@ package muster.postgres.status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
 
 /** Collects the findings of a diagnosis. */
@@ -15,7 +16,11 @@ final class FindingList {
     }
 
     void add(PostgresFinding.Kind kind, String message, Suggestion next) {
-        all.add(new PostgresFinding(kind, message, next));
+        add(kind, message, Advice.of(next));
+    }
+
+    void add(PostgresFinding.Kind kind, String message, Advice advice) {
+        all.add(new PostgresFinding(kind, message, advice));
     }
 
     /** Returns the findings, the most severe first. */

@@ -1,7 +1,7 @@
 package muster.postgres.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import muster.engine.command.Suggestion;
+import muster.engine.command.Advice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,18 +10,24 @@ import org.jspecify.annotations.Nullable;
  * @param kind the kind of problem
  * @param message one sentence with the names of the servers
  * @param next the command or the instruction that changes this state; null if another finding has it, or if there is nothing to do
+ * @param lastResort a destructive step that may follow the next one; null if there is none
  */
 public record PostgresFinding(
         Kind kind,
         @JsonProperty("words") String message,
-        @Nullable String next) {
+        @Nullable String next,
+        Advice.@Nullable LastResort lastResort) {
 
     PostgresFinding(Kind kind, String message) {
-        this(kind, message, (String) null);
+        this(kind, message, null, null);
     }
 
-    PostgresFinding(Kind kind, String message, Suggestion next) {
-        this(kind, message, next.text());
+    PostgresFinding(Kind kind, String message, Advice advice) {
+        this(
+                kind,
+                advice.proof() == null ? message : message + "; " + advice.proof(),
+                advice.next().text(),
+                advice.lastResort());
     }
 
     /** What a finding means for the operator. */

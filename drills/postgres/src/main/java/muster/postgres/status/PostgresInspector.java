@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.engine.history.Member;
 import muster.engine.run.Endpoints;
 import muster.postgres.connection.PostgresAccess;
@@ -183,6 +184,7 @@ public final class PostgresInspector implements AutoCloseable {
                 .map(reply -> reply.requireFacts().version())
                 .distinct()
                 .collect(Collectors.joining(", "));
+        List<String> notExamined = List.of("backups", "free space");
         return new PostgresStatus(
                 endpoints.name(),
                 version.isEmpty() ? "unknown" : version,
@@ -194,7 +196,20 @@ public final class PostgresInspector implements AutoCloseable {
                 statusText.tolerates(),
                 statusText.fork().orElse(null),
                 findings,
-                next(findings));
+                next(findings),
+                findings.stream()
+                        .map(PostgresFinding::lastResort)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList(),
+                notExamined,
+                Stream.concat(
+                                findings.stream()
+                                        .filter(finding ->
+                                                finding.kind().severity() == PostgresFinding.Severity.NOT_CHECKED)
+                                        .map(PostgresFinding::message),
+                                notExamined.stream())
+                        .toList());
     }
 
     private static List<String> next(List<PostgresFinding> findings) {

@@ -1,6 +1,7 @@
 package muster.postgres.status;
 
 import java.util.List;
+import muster.engine.command.Advice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param fork describes where two primaries diverged; null if there are not two
  * @param findings the problems, the most severe first
  * @param next the steps that change the problems, the most severe first; empty if the cluster is healthy
+ * @param lastResorts the destructive steps that may follow them, each with its condition and its cost
+ * @param notExamined what this look cannot see, as short noun phrases; it does not change the exit code
+ * @param notChecked the parts that could not be checked and why, and then {@code notExamined}
  */
 public record PostgresStatus(
         String site,
@@ -29,12 +33,18 @@ public record PostgresStatus(
         String tolerates,
         @Nullable String fork,
         List<PostgresFinding> findings,
-        List<String> next) {
+        List<String> next,
+        List<Advice.LastResort> lastResorts,
+        List<String> notExamined,
+        List<String> notChecked) {
 
     public PostgresStatus {
         servers = List.copyOf(servers);
         findings = List.copyOf(findings);
         next = List.copyOf(next);
+        lastResorts = List.copyOf(lastResorts);
+        notExamined = List.copyOf(notExamined);
+        notChecked = List.copyOf(notChecked);
     }
 
     /**
