@@ -164,6 +164,13 @@ public final class PostgresConnections {
             if (e.getCause() instanceof CertificateVerifier.Rejected rejected) {
                 throw new SQLException(rejected.getMessage(), PostgresOutcomes.NOT_LET_IN, new SSLException(e));
             }
+            if (String.valueOf(e.getMessage()).contains("PKIX path building failed")) {
+                throw new SQLException(
+                        "its SSL certificate was not issued by an authority in "
+                                + PGProperty.SSL_ROOT_CERT.getOrDefault(security),
+                        PostgresOutcomes.NOT_LET_IN,
+                        new SSLException(e));
+            }
             if (!PostgresOutcomes.asksForPlainPassword(e)) {
                 throw e;
             }

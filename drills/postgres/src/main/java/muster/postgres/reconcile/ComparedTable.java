@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A table that has a primary key and the same definition on both servers. Its values are converted to text only by the output functions of
+ * A table that has a key and the same definition on both servers. Its values are converted to text only by the output functions of
  * their types, because a cast to text can call a function that a database user wrote.
  *
  * @param database the database's name
  * @param schema the schema's name
  * @param name the table's name
  * @param columns the columns in order, without generated ones
- * @param key the columns of the primary key in order, including generated ones
+ * @param key the columns of the primary key in order, including generated ones; or else those of a unique index that cannot be NULL
  */
 record ComparedTable(String database, String schema, String name, List<Column> columns, List<Column> key) {
 

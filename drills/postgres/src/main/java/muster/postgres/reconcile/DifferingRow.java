@@ -49,15 +49,13 @@ record DifferingRow(ComparedTable table, RowDifference difference) {
     }
 
     /** True if the constraint forbids exactly the rows with the same values as texts. */
-    boolean isExact(Unique unique) {
+    static boolean isExact(ComparedTable table, Unique unique) {
         return unique.exact()
                 && unique.columns().stream().allMatch(column -> {
                     int index = index(table.columns(), column);
                     return index < 0
                             ? index(table.key(), column) >= 0
-                            : hasOneText(table.columns().get(index))
-                                    || NUMBER.matcher(table.columns().get(index).type())
-                                            .find();
+                            : isPlain(table.columns().get(index));
                 });
     }
 
@@ -95,6 +93,11 @@ record DifferingRow(ComparedTable table, RowDifference difference) {
     /** False if equal values of the column's type can have different texts. */
     static boolean hasOneText(ComparedTable.Column column) {
         return !AMBIGUOUS.matcher(column.type()).find();
+    }
+
+    /** True if {@link #plain} returns the same text for equal values of the column's type. */
+    static boolean isPlain(ComparedTable.Column column) {
+        return hasOneText(column) || NUMBER.matcher(column.type()).find();
     }
 
     /** Returns the same text for equal numbers. */

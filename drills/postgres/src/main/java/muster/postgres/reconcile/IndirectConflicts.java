@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import muster.postgres.disk.DiskTable;
 import muster.postgres.reconcile.WinnerConstraints.ForeignKey;
-import muster.postgres.reconcile.WinnerConstraints.Unique;
 
 /**
  * Finds rows of the losing server that the winner did not change, but that do not fit there, or would mean something else there. A row written on one
@@ -28,12 +27,13 @@ final class IndirectConflicts implements AutoCloseable {
 
     private static final int BATCH = 50_000;
 
+    private static final String CASCADES = "its deletion would cascade to the rows on the winner that refer to it";
+
     private final WinnerConstraints constraints;
     private final ForeignKeyGraph references;
+    private final ForeignKeyGraph loserReferences;
     private final RowDependencies dependencies;
-
-    /** Unique values that the winner's rows have, or that it has until a later statement. */
-    private final DiskTable taken = new DiskTable(0);
+    private final UniqueValues unique;
 
     /** Referenced values that the winner lacks, or that mean another row there. */
     private final DiskTable missing = new DiskTable(0);
@@ -47,24 +47,26 @@ final class IndirectConflicts implements AutoCloseable {
     /** Referenced values to which differing rows of the winner still refer after the first deletions. */
     private final DiskTable referencedLater = new DiskTable(0);
 
+    /** Referenced values to which rows of the winner refer until the last deletions. */
+    private final DiskTable referencedLast = new DiskTable(0);
+
     /** The tables whose deletions follow those of all tables that refer to them. */
     private final Set<String> afterReferrers = new HashSet<>();
 
     /** Referenced values that disappear with a candidate. */
     private final DiskTable removed = new DiskTable(0);
 
-    /** Constraints whose columns changed, so that it is unknown which values are free. */
-    private final Set<Long> uncertain = new HashSet<>();
-
     private final Set<String> lost = new LinkedHashSet<>();
 
     /** Candidates that are checked together. */
     private final List<Pending> batch = new ArrayList<>();
 
-    private IndirectConflicts(WinnerConstraints constraints, ForeignKeyGraph references, RowDependencies dependencies) {
-        this.constraints = constraints;
-        this.references = references;
-        this.dependencies = dependencies;
+    private IndirectConflicts(SplitBrainSurvey survey, String database) {
+        constraints = survey.constraints(database);
+        references = survey.references(database);
+        loserReferences = survey.here().references(database);
+        dependencies = new RowDependencies(survey, database);
+        unique = new UniqueValues(constraints);
     }
 
     /**
@@ -75,13 +77,15 @@ final class IndirectConflicts implements AutoCloseable {
      */
     static IndirectConflicts of(SplitBrainSurvey survey, String database, Path folder, List<Unsalvageable> unsaved)
             throws IOException {
-        IndirectConflicts rows = new IndirectConflicts(
-                survey.constraints(database), survey.references(database), new RowDependencies(survey, database));
+        IndirectConflicts rows = new IndirectConflicts(survey, database);
         boolean complete = false;
         try {
             List<ComparedTable> tables = survey.tables(database);
             for (ComparedTable table : tables) {
                 survey.compareOnce(table, folder, difference -> rows.note(table, difference));
+                if (rows.lost.contains(table.quoted())) {
+                    rows.unique.compute(survey, table);
+                }
             }
             survey.readUncomparedReferrers(database, rows::refer);
             survey.markUnsaved(
@@ -146,7 +150,8 @@ final class IndirectConflicts implements AutoCloseable {
     @Override
     public void close() {
         dependencies.close();
-        Stream.of(taken, missing, referenced, referencedNow, referencedLater, removed)
+        unique.close();
+        Stream.of(missing, referenced, referencedNow, referencedLater, referencedLast, removed)
                 .forEach(DiskTable::close);
     }
 
@@ -157,6 +162,7 @@ final class IndirectConflicts implements AutoCloseable {
 
     private void note(ComparedTable table, RowDifference difference) {
         DifferingRow row = new DifferingRow(table, difference);
+        unique.note(row);
         boolean discarded = difference.change().lostByRewindHere();
         if (discarded) {
             lost.add(table.quoted());
@@ -176,15 +182,12 @@ final class IndirectConflicts implements AutoCloseable {
             return;
         }
         DifferingRow row = new DifferingRow(table, difference);
-        add(referencedLater, new SalvageCandidate(row, constraints).frees);
-        for (Unique unique : SalvageCandidate.unique(table, constraints)) {
-            // The old value of a row that the loser changed is free only after its statement.
-            if (row.changes(unique.columns())) {
-                uncertain.add(ValueHash.of(table.quoted(), unique.columns(), List.of()));
-                row.there(unique.columns())
-                        .ifPresent(values -> taken.put(ValueHash.of(table.quoted(), unique.columns(), values)));
-            }
+        long[] frees = new SalvageCandidate(row, constraints).frees;
+        add(referencedLater, frees);
+        if (difference.here() == null) {
+            add(referencedLast, frees);
         }
+        unique.occupy(row);
     }
 
     /**
@@ -255,7 +258,7 @@ final class IndirectConflicts implements AutoCloseable {
         }
         DifferingRow row = new DifferingRow(table, difference);
         Pending pending = new Pending(row, constraints, dependencies);
-        if (fixedReason(row).isPresent()) {
+        if (fixedReason(row).or(() -> unique.conflict(row)).isPresent()) {
             keep(pending);
             return;
         }
@@ -280,7 +283,7 @@ final class IndirectConflicts implements AutoCloseable {
         while (!unchecked.isEmpty()) {
             Pending row = unchecked.remove();
             if (!row.kept
-                    && (reason(row.candidate).isPresent()
+                    && (reason(row.table, row.candidate).isPresent()
                             || Arrays.stream(row.conditions).anyMatch(dependencies::isMarked))) {
                 Stream.of(
                                 Arrays.stream(row.candidate.gives).filter(value -> !missing.contains(value)),
@@ -295,7 +298,11 @@ final class IndirectConflicts implements AutoCloseable {
 
     /** Returns how many values are known that can make a row contested because another one is. */
     private long effects() {
-        return missing.size() + referenced.size() + referencedLater.size() + dependencies.size();
+        return missing.size()
+                + referenced.size()
+                + referencedLater.size()
+                + referencedLast.size()
+                + dependencies.size();
     }
 
     /** Returns why a row cannot simply be written to the winner; empty if it can. */
@@ -305,23 +312,24 @@ final class IndirectConflicts implements AutoCloseable {
         }
         DifferingRow row = new DifferingRow(table, difference);
         return fixedReason(row)
-                .or(() -> reason(new SalvageCandidate(row, constraints)))
+                .or(() -> unique.conflict(row))
+                .or(() -> reason(table, new SalvageCandidate(row, constraints)))
                 .or(() -> dependencies.reason(row));
     }
 
     /** Returns a reason that depends on other rows. */
-    private Optional<String> reason(SalvageCandidate candidate) {
-        if (any(taken, candidate.unique)) {
-            return Optional.of("another row on the winner has one of its unique values");
-        }
-        if (Arrays.stream(candidate.uncertain).anyMatch(uncertain::contains)) {
-            return Optional.of("it may violate a constraint together with another row on the winner");
-        }
+    private Optional<String> reason(ComparedTable table, SalvageCandidate candidate) {
         if (any(missing, candidate.needs)) {
             return Optional.of(
                     "on the winner, the row that it refers to is missing, or is another row with the same key");
         }
-        return isHeld(candidate) ? Optional.of("other rows on the winner refer to it") : Optional.empty();
+        if (!isHeld(candidate)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                candidate.deletes && !references.guards(table).isEmpty()
+                        ? CASCADES
+                        : "other rows on the winner refer to it");
     }
 
     /** Returns a reason that depends on no other row. */
@@ -330,9 +338,7 @@ final class IndirectConflicts implements AutoCloseable {
         RowDifference difference = row.difference();
         RowVersion here = difference.here();
         if (here == null) {
-            return references.cascade(table)
-                    ? Optional.of("its deletion would cascade to the rows on the winner that refer to it")
-                    : Optional.empty();
+            return references.cascadesUnseen(table, loserReferences) ? Optional.of(CASCADES) : Optional.empty();
         }
         if (!constraints.referrers(table).isEmpty()
                 && new SqlText(table, constraints.identities(table)).replaces(difference)) {
@@ -349,6 +355,10 @@ final class IndirectConflicts implements AutoCloseable {
     }
 
     private boolean isHeld(SalvageCandidate candidate) {
+        if (candidate.deletes) {
+            // It follows all updates, but not all other deletions.
+            return any(referenced, candidate.removes) || (candidate.early && any(referencedLast, candidate.removes));
+        }
         return any(candidate.early ? referencedNow : referenced, candidate.removes);
     }
 

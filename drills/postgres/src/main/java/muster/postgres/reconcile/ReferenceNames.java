@@ -31,6 +31,14 @@ final class ReferenceNames {
             count num total sum amount balance price cost cents quantity qty size bytes length index position pos rank order sort score \
             version revision time timestamp unix at date ms millis seconds duration views hits value n""");
 
+    /** These may also be the names of tables, so they only speak against a guess. */
+    private static final Set<String> PROPERTIES = words("""
+            weight height width depth level priority status state type kind mode flag mask limit quota rate percent age year month day \
+            offset seq sequence epoch lsn""");
+
+    /** Words of a column that says to which table another one refers. */
+    private static final Set<String> TABLE_WORDS = words("kind table model class entity");
+
     /** A shorter abbreviation begins too many words. */
     private static final int SHORTEST_ABBREVIATION = 3;
 
@@ -65,6 +73,18 @@ final class ReferenceNames {
     /** True if the name says that the column holds a count, a size, a time or the like. */
     static boolean suggestsQuantity(String column) {
         return split(column).stream().anyMatch(QUANTITIES::contains);
+    }
+
+    /** True if the name could be that of one thing: no quantity, no property, and no plural as in {@code copies} or {@code retries}. */
+    static boolean mayNameThing(String column, boolean array) {
+        return !suggestsQuantity(column)
+                && split(column).stream().noneMatch(PROPERTIES::contains)
+                && (array || !column.toLowerCase(Locale.ROOT).matches("(?s).*[^su]s"));
+    }
+
+    /** True if the name says that the column names a table, as {@code object_type} does. */
+    static boolean suggestsTable(String column) {
+        return split(column).stream().anyMatch(word -> TABLE_WORDS.contains(word) || word.endsWith("type"));
     }
 
     /** True if the column has the name of a role that people have, and the table has a name for people. */

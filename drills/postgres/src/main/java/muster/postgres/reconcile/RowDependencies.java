@@ -50,6 +50,7 @@ final class RowDependencies implements AutoCloseable {
                 .forEach(entry -> tables.putIfAbsent(entry.table().quoted(), entry.table()));
         this.references =
                 new UndeclaredReferences(List.copyOf(tables.values()), compared, survey.constraints(database));
+        ReferenceValues.restrict(survey, database, List.copyOf(tables.values()), references);
         this.transactions = new LoserTransactions(survey.here().branch());
         compared.forEach(table -> tables.remove(table.quoted()));
         this.uncompared = List.copyOf(tables.values());

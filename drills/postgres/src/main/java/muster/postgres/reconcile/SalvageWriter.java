@@ -304,7 +304,12 @@ final class SalvageWriter {
         }
 
         private void salvage(RowDifference difference) throws IOException {
-            String statement = RefusedRows.label(contestedRows.wholeTransactions(difference), sql.of(difference));
+            // The winner goes on writing, so its rows may begin to refer to this one before the file is applied.
+            String change = difference.here() == null
+                    ? sql.deleteIf(
+                            difference, survey.references(table.database()).guards(table))
+                    : sql.of(difference);
+            String statement = RefusedRows.label(contestedRows.wholeTransactions(difference), change);
             scripts.safe().row(procedures.call(table, statement));
             scripts.check().line(sql.check(difference));
         }

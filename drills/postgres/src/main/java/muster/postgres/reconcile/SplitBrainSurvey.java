@@ -117,6 +117,29 @@ final class SplitBrainSurvey implements AutoCloseable {
         }
     }
 
+    /** Queries that only refine a result. */
+    interface Refinement {
+        void run() throws SQLException;
+    }
+
+    /** Runs queries whose caller has a more cautious answer without them. If the database refuses one, it stays usable. */
+    void attempt(String database, Refinement queries) {
+        try {
+            try {
+                queries.run();
+            } catch (SQLException e) {
+                if (!ServerConnector.concernsOneDatabase(e)) {
+                    throw e;
+                }
+                var _ = here.recover(database);
+                var _ = there.recover(database);
+            }
+        } catch (SQLException e) {
+            throw new ClusterException(
+                    PostgresError.TABLES_NOT_COMPARED.with(database, PostgresOutcomes.describe(e)), e);
+        }
+    }
+
     /** Returns SQL for the second server that moves its sequences of one database past the values of the first server. */
     List<String> sequenceStatements(String database) {
         try {

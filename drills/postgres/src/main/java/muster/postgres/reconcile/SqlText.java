@@ -93,6 +93,22 @@ final class SqlText {
                         unchangedCondition(Objects.requireNonNull(difference.there())));
     }
 
+    /**
+     * Returns a deletion that changes no row unless some conditions hold. The lock makes them see a row that is just being written, and keeps later
+     * ones from referring to this one.
+     */
+    String deleteIf(RowDifference difference, Set<String> conditions) {
+        String plain = delete(difference);
+        return conditions.isEmpty()
+                ? plain
+                : "SELECT FROM %s WHERE %s FOR UPDATE;\n%s AND %s;"
+                        .formatted(
+                                table.quoted(),
+                                isKey(difference.key()),
+                                plain.substring(0, plain.length() - 1),
+                                String.join(" AND ", conditions));
+    }
+
     /** Returns the statement that inserts a row. */
     String insert(RowVersion here) {
         return "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s);"

@@ -24,12 +24,15 @@ final class TableCatalog {
              n.nspname NOT IN ('pg_catalog', 'information_schema') AND n.nspname NOT LIKE 'pg\\_toast%' AND n.nspname NOT LIKE 'pg\\_temp%'
             """;
 
-    /** Selects the columns of all ordinary tables. Columns of the primary key have their position in it. */
+    /**
+     * Selects the columns of all ordinary tables. Columns of the key have their position in it. A table without a primary key has that
+     * of a unique index on columns that cannot be NULL, chosen in the same way on each server.
+     */
     private static final String COLUMNS = """
             SELECT n.nspname, c.relname, c.relpersistence, pg_catalog.pg_relation_filenode(c.oid),
                    (SELECT oid FROM pg_catalog.pg_database WHERE datname = pg_catalog.current_database()),
                    a.attname, pg_catalog.format_type(a.atttypid, a.atttypmod), a.attgenerated <> '',
-                   pg_catalog.array_position(i.indkey::smallint[], a.attnum),
+                   pg_catalog.array_position(i.key, a.attnum),
                    (SELECT pg_catalog.format('%%s calls %%s, which belongs to the role %%s',
                            pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid), p.oid::pg_catalog.regprocedure, r.rolname)
                     FROM pg_catalog.pg_depend d
@@ -45,7 +48,12 @@ final class TableCatalog {
                     LIMIT 1)
             FROM pg_catalog.pg_class c
             JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
-            LEFT JOIN pg_catalog.pg_index i ON i.indrelid = c.oid AND i.indisprimary
+            LEFT JOIN LATERAL (SELECT k.key FROM pg_catalog.pg_index u,
+                    LATERAL (SELECT (u.indkey::smallint[])[0:u.indnkeyatts - 1] AS key) k
+                WHERE u.indrelid = c.oid AND (u.indisprimary
+                    OR (u.indisunique AND u.indisvalid AND u.indpred IS NULL AND u.indexprs IS NULL AND NOT EXISTS (
+                        SELECT FROM pg_catalog.pg_attribute b WHERE b.attrelid = c.oid AND b.attnum = ANY (k.key) AND NOT b.attnotnull)))
+                ORDER BY u.indisprimary DESC, u.indisreplident DESC, u.indnkeyatts, k.key LIMIT 1) i ON true
             LEFT JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
             WHERE c.relkind = 'r' AND%s
             ORDER BY n.nspname, c.relname, a.attnum
@@ -62,7 +70,7 @@ final class TableCatalog {
     /**
      * A table in the catalog.
      *
-     * @param table its definition; the key is empty if the table has no primary key
+     * @param table its definition; the key is empty if the table has none
      * @param unlogged true if the WAL does not contain its rows
      * @param databaseOid the OID of its database
      * @param file its file number, which changes when the table is rewritten
@@ -116,7 +124,7 @@ final class TableCatalog {
         }
     }
 
-    /** Returns the tables that can be compared row by row: logged, with a primary key, and with the same definition on both servers. */
+    /** Returns the tables that can be compared row by row: logged, with a key, and with the same definition on both servers. */
     List<ComparedTable> comparable(TableCatalog there) {
         return matching(there)
                 .filter(entry -> entry.readable() && there.entry(entry.table()).readable())

@@ -3,14 +3,20 @@ package muster.postgres.reconcile;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.postgres.wal.DivergedHistory;
 import muster.postgres.wal.RowOrigin;
 import muster.postgres.wal.Tuple;
 
-/** Reads one column of a table that is not compared row by row, such as one without a primary key. */
+/** Reads one column of a table without comparing its rows, as is necessary for one without a key. */
 final class UncomparedRows {
 
     private static final int FETCHED_ROWS = 500;
+    private static final int SAMPLED_ROWS = 2_000;
 
     /** What one server did to a row after the fork. */
     enum Age {
@@ -30,23 +36,57 @@ final class UncomparedRows {
     /** Reads nothing if the server lacks the table or the column, or if a query of the table would run the code of a user. */
     static void read(ServerSnapshot server, ComparedTable table, String name, ValueConsumer consumer)
             throws SQLException {
+        read(server, table, name, _ -> "", consumer);
+    }
+
+    /** Like {@link #read}, for the physically first and last rows that have a value. These are mostly the oldest and the newest. */
+    static void sample(ServerSnapshot server, ComparedTable table, String name, ValueConsumer consumer)
+            throws SQLException {
+        for (String order : List.of("ASC", "DESC")) {
+            read(
+                    server,
+                    table,
+                    name,
+                    column -> "WHERE %s IS DISTINCT FROM NULL ORDER BY %s %s LIMIT %d"
+                            .formatted(column.quoted(), ComparedTable.PLACE, order, SAMPLED_ROWS),
+                    consumer);
+        }
+    }
+
+    /** Like {@link #read}, for the rows that have one of some values. */
+    static void find(
+            ServerSnapshot server, ComparedTable table, String name, Set<String> values, ValueConsumer consumer)
+            throws SQLException {
+        String list = values.stream().map(SqlText::literal).collect(Collectors.joining(", "));
+        read(
+                server,
+                table,
+                name,
+                column -> "WHERE %s IN (SELECT pg_catalog.unnest(ARRAY[%s]::text[]))".formatted(column.keyText(), list),
+                consumer);
+    }
+
+    private static void read(
+            ServerSnapshot server,
+            ComparedTable table,
+            String name,
+            Function<ComparedTable.Column, String> clauses,
+            ValueConsumer consumer)
+            throws SQLException {
         TableCatalog.Entry entry = server.catalog(table.database()).find(table).orElse(null);
         if (entry == null || entry.unlogged() || !entry.foreignCode().isEmpty()) {
             return;
         }
-        for (ComparedTable.Column column : entry.table().columns()) {
-            if (column.name().equals(name)) {
-                read(server, entry, column, consumer);
-            }
+        ComparedTable.Column column = Stream.concat(entry.table().key().stream(), entry.table().columns().stream())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+        if (column == null) {
+            return;
         }
-    }
-
-    private static void read(
-            ServerSnapshot server, TableCatalog.Entry entry, ComparedTable.Column column, ValueConsumer consumer)
-            throws SQLException {
         String query =
-                "SELECT %s, xmin::text::bigint, (ctid::text::point)[0]::bigint, (ctid::text::point)[1]::integer FROM %s"
-                        .formatted(column.text(), entry.table().source());
+                "SELECT %s, xmin::text::bigint, (ctid::text::point)[0]::bigint, (ctid::text::point)[1]::integer FROM %s %s"
+                        .formatted(column.text(), entry.table().source(), clauses.apply(column));
         DivergedHistory history = server.branch();
         try (Statement statement = server.in(entry.table().database()).createStatement()) {
             statement.setFetchSize(FETCHED_ROWS);

@@ -15,7 +15,8 @@ import muster.postgres.reconcile.WinnerConstraints.ForeignKey;
 
 /**
  * The columns of one database that look like references, although no foreign key between compared tables says so. Many applications declare none.
- * A column refers to the tables that its name suggests; if its name or type only suggests an id, it may refer to any table.
+ * A column refers to the tables that its name suggests; if its name or type only suggests an id, it may refer to any table
+ * that {@linkplain ReferenceValues its values} suggest.
  */
 final class UndeclaredReferences {
 
@@ -105,6 +106,20 @@ final class UndeclaredReferences {
                         .toList());
     }
 
+    /** Restricts a column that may refer to any table to some targets. */
+    void restrict(ComparedTable table, Source source, List<Target> found) {
+        Target own = new Target(constraints.root(table), source.column().name(), true);
+        Source restricted = new Source(
+                source.column(),
+                found.stream().filter(target -> !target.equals(own)).toList(),
+                false);
+        sources.put(
+                table.quoted(),
+                sources(table).stream()
+                        .map(each -> each.equals(source) ? restricted : each)
+                        .toList());
+    }
+
     private static Set<Column> columns(ComparedTable table) {
         Set<Column> columns = new LinkedHashSet<>(table.key());
         columns.addAll(table.columns());
@@ -138,7 +153,8 @@ final class UndeclaredReferences {
                         !(target.table().equals(own) && target.column().equals(name)))
                 .toList();
         boolean ownId = name.equalsIgnoreCase("id") || table.key().equals(List.of(column));
-        boolean typeOfIds = column.type().startsWith("bigint") && !ReferenceNames.suggestsQuantity(name);
+        boolean typeOfIds = column.type().startsWith("bigint")
+                && ReferenceNames.mayNameThing(name, column.type().endsWith("[]"));
         return new Source(column, others, named.isEmpty() && !ownId && (ReferenceNames.suggestsId(name) || typeOfIds));
     }
 

@@ -38,7 +38,7 @@ final class WinnerConstraints {
 
     private static final String FOREIGN_KEYS = "SELECT " + TABLE + ", " + names("k.conkey", "k.conrelid")
             + ", pn.nspname, p.relname, " + names("k.confkey", "k.confrelid") + """
-            , k.confdeltype = 'r', rn.nspname, r.relname
+            , k.confdeltype <> 'a', rn.nspname, r.relname
              FROM pg_catalog.pg_constraint k
             JOIN pg_catalog.pg_class r ON r.oid = coalesce(pg_catalog.pg_partition_root(k.confrelid), k.confrelid)
             JOIN pg_catalog.pg_namespace rn ON rn.oid = r.relnamespace
@@ -67,7 +67,7 @@ final class WinnerConstraints {
                  AND (a.attnum = ANY (i.indkey::smallint[]) OR EXISTS (SELECT FROM pg_catalog.pg_depend d
                      LEFT JOIN pg_catalog.pg_constraint x ON x.conindid = i.indexrelid AND x.contype IN ('u', 'x')
                      WHERE d.objid IN (i.indexrelid, x.oid) AND d.refobjid = i.indrelid AND d.refobjsubid = a.attnum)))
-             END, e.exact, i.indisprimary FROM pg_catalog.pg_index i
+             END, e.exact, i.indisprimary, i.indpred IS NOT NULL, i.indexrelid::pg_catalog.regclass::text FROM pg_catalog.pg_index i
             CROSS JOIN LATERAL (SELECT i.indexprs IS NULL AND NOT i.indisexclusion
                 AND coalesce(pg_catalog.to_jsonb(i) ->> 'indnullsnotdistinct', 'false') = 'false' AS exact) e
             JOIN pg_catalog.pg_class c ON c.oid = i.indrelid AND (i.indisunique OR i.indisexclusion)""" + USER_OBJECTS;
@@ -122,7 +122,7 @@ final class WinnerConstraints {
      * A foreign key, with the columns of both tables in the same order.
      *
      * @param parent the table to which it refers; for a partition, its partitioned table
-     * @param restricts true if it forbids deletions at once, even if it is deferred
+     * @param restricts true if it forbids a deletion or acts on it at once, even if it is deferred
      */
     record ForeignKey(
             String table, List<String> columns, String parent, List<String> parentColumns, boolean restricts) {}
@@ -133,8 +133,10 @@ final class WinnerConstraints {
      * @param columns the columns that it depends on
      * @param exact true if it forbids exactly equal values of these columns
      * @param primary true for the primary key
+     * @param partial true if it applies only to some rows
+     * @param index the quoted name of its index
      */
-    record Unique(List<String> columns, boolean exact, boolean primary) {}
+    record Unique(List<String> columns, boolean exact, boolean primary, boolean partial, String index) {}
 
     /** A foreign key that belongs to a cycle, so that no order of statements may satisfy it. */
     record Cyclic(String table, String name, boolean deferrable) {}
@@ -174,7 +176,12 @@ final class WinnerConstraints {
                     row -> add(
                             found.unique,
                             table(row, 1),
-                            new Unique(texts(row.getArray(3)), row.getBoolean(4), row.getBoolean(5))));
+                            new Unique(
+                                    texts(row.getArray(3)),
+                                    row.getBoolean(4),
+                                    row.getBoolean(5),
+                                    row.getBoolean(6),
+                                    row.getString(7))));
             each(
                     statement,
                     TRIGGERS,

@@ -54,16 +54,16 @@ class PsqlSecurityTest {
             sslmode=require                                                   | connects
             sslmode=require sslrootcert=@/ca.crt                              | connects
             sslmode=require sslrootcert=@/ca.crt host=localhost               | connects
-            sslmode=require sslrootcert=@/other.crt                           | SSL error
-            PGSSLMODE=require PGSSLROOTCERT=@/other.crt                       | SSL error
-            PGREQUIRESSL=1 PGSSLROOTCERT=@/other.crt user=either              | SSL error
+            sslmode=require sslrootcert=@/other.crt                           | not issued by
+            PGSSLMODE=require PGSSLROOTCERT=@/other.crt                       | not issued by
+            PGREQUIRESSL=1 PGSSLROOTCERT=@/other.crt user=either              | not issued by
             sslmode=require HOME=@/trusting                                   | connects
-            sslmode=require HOME=@/stranger                                   | SSL error
-            PGSERVICE=stranger user=either                                    | SSL error
+            sslmode=require HOME=@/stranger                                   | not issued by
+            PGSERVICE=stranger user=either                                    | not issued by
             PGSERVICE=stranger service=plain user=either                      | connects
-            HOME=@/stranger                                                   | SSL error
+            HOME=@/stranger                                                   | not issued by
             HOME=@/stranger user=either                                       | connects
-            HOME=@/stranger sslmode=allow                                     | SSL error
+            HOME=@/stranger sslmode=allow                                     | not issued by
             HOME=@/trusting sslmode=allow                                     | connects
             sslmode=verify-ca                                                 | root.crt
             sslmode=verify-full HOME=@/trusting                               | connects
@@ -92,7 +92,7 @@ class PsqlSecurityTest {
             PGREQUIREAUTH=scram-sha-256 user=muster                           | require_auth
             require_auth=!none user=muster                                    | require_auth
             require_auth=!password user=plain sslmode=require HOME=@/trusting | require_auth
-            sslrootcert=system                                                | SSL error
+            sslrootcert=system                                                | not issued by
             sslrootcert=system SSL_CERT_FILE=@/ca.crt                         | connects
             PGSSLCERTMODE=disable                                             | PGSSLCERTMODE=disable
             sslmode=require PGSSLROOTCERT=@/typo.crt                          | PGSSLROOTCERT=
@@ -131,7 +131,7 @@ class PsqlSecurityTest {
                     new String[] {"PGSSLMODE=require PGSSLROOTCERT=@/other.crt", "PGSERVICE=stranger"}) {
                 all.assertThat(open(servers.member("p1").client(), settings(variables)))
                         .as(variables)
-                        .contains("SSL error");
+                        .contains("not issued by");
             }
             all.assertAll();
         }

@@ -42,22 +42,26 @@ class FieldCasesTest {
     private static final Answer ALL_ARRIVE = new Answer(0, "none");
 
     private static final Map<String, Answer> ANSWERS = Map.ofEntries(
+            Map.entry("actions", new Answer(8, "shop .[2-5].|(shelf|box) .[23].")),
             Map.entry("cascade", new Answer(1, "customer .2.")),
             Map.entry("crosslink", new Answer(20, ".*Ann ([1-9]|10)")),
             Map.entry("debit", new Answer(1, "none", List.of("public.tally"))),
             Map.entry("enumadd", new Answer(1, "o .2.")),
             Map.entry("forge", new Answer(5, ".*held")),
+            Map.entry("guessed", new Answer(3, ".*held")),
+            Map.entry("indexes", new Answer(7, ".*held")),
             Map.entry("orphan", new Answer(4, "album .(1|2|11)[)]|photo .1.")),
             Map.entry("styles", new Answer(13, ".*held")),
             Map.entry("transfer", new Answer(5, "account .(1|2|3|4|20)[)]")),
             Map.entry("unsaved", new Answer(4, ".*held", List.of("public.movement", "public.ticket"))),
             Map.entry("migr", new Answer(0, "pay", List.of("public.pay"))),
-            Map.entry("nopk", new Answer(0, "born", List.of("public.born", "public.log", "public.uq"))),
+            Map.entry("nopk", new Answer(0, "born", List.of("public.born", "public.log"))),
             Map.entry("reborn", new Answer(3, "parcel .[13].|desk .2.")),
             Map.entry("replace", new Answer(2, "account .(2|12).")),
             Map.entry("restrict", new Answer(1, "customer .2.")),
             Map.entry("twins", new Answer(2, "item .1.")),
-            Map.entry("uniq", new Answer(3, "users|booking")));
+            Map.entry("ukeys", new Answer(2, ".*held", List.of("public.optional", "public.partial"))),
+            Map.entry("uniq", new Answer(2, "users|booking .*Ann")));
 
     @TempDir
     private Path state;

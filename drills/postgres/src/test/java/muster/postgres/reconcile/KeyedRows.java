@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * All rows of one database, read by plain SQL and without the classes under test.
  *
  * @param tables the text of each row by its key, by table
- * @param keyless the rows of tables without a primary key, by table
+ * @param keyless the rows of tables without a primary key or a unique index that can stand for one, by table
  */
 record KeyedRows(Map<String, Map<String, String>> tables, Map<String, List<String>> keyless) {
 
@@ -28,8 +28,12 @@ record KeyedRows(Map<String, Map<String, String>> tables, Map<String, List<Strin
             SELECT c.oid::regclass::text, (SELECT string_agg(
                        CASE a.atttypid WHEN 'numeric'::regtype THEN format('trim_scale(%I)', a.attname) ELSE quote_ident(a.attname) END,
                        ', ' ORDER BY array_position(i.indkey::int2[], a.attnum))
-                   FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey::int2[])
-                   WHERE i.indrelid = c.oid AND i.indisprimary)
+                   FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])
+                   WHERE i.indexrelid = (SELECT u.indexrelid FROM pg_index u
+                       WHERE u.indrelid = c.oid AND u.indisunique AND u.indpred IS NULL AND u.indexprs IS NULL
+                           AND (SELECT bool_and(attnotnull) FROM pg_attribute
+                               WHERE attrelid = c.oid AND attnum = ANY ((u.indkey::int2[])[0:u.indnkeyatts - 1]))
+                       ORDER BY u.indisprimary DESC LIMIT 1))
             FROM pg_class c WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition AND c.oid::bigint >= 16384
             """;
 

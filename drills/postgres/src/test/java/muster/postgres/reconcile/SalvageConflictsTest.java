@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +124,53 @@ class SalvageConflictsTest {
                                 "DELETE FROM \"public\".\"client\" WHERE \"id\" = '2'",
                                 "'refunded'");
             }
+        }
+    }
+
+    @Test
+    void deletion_neverCascadesToARowThatTheWinnerWroteAfterTheComparison() throws Exception {
+        try (TestPair pair = TestPair.start()) {
+            pair.first()
+                    .sql(
+                            "CREATE TABLE client (id int PRIMARY KEY)",
+                            "CREATE TABLE bill (id int PRIMARY KEY, client int REFERENCES client ON DELETE CASCADE)",
+                            "INSERT INTO client VALUES (1)");
+            pair.awaitStream();
+            pair.cut();
+            pair.promote();
+            pair.first().sql("DELETE FROM client");
+            SalvageReport report;
+            try (SplitBrainSurvey survey =
+                    SplitBrainSurvey.open(pair.splitBrain().find().orElseThrow().from("p1"), _ -> {})) {
+                report = SalvageFolder.write(
+                        survey, "p2", AcknowledgementLookup.NOBODY, List.of(), state.resolve("salvage"));
+            }
+            assertThat(report.conflicts()).isZero();
+
+            try (Connection writer = pair.second().connect("muster");
+                    Statement statement = writer.createStatement();
+                    ExecutorService background = Executors.newSingleThreadExecutor()) {
+                writer.setAutoCommit(false);
+                statement.execute("INSERT INTO public.bill VALUES (1, 1)");
+                Future<Programs.Ended> salvage = background.submit(() -> Programs.attempt(
+                        "psql",
+                        "-X",
+                        "-d",
+                        pair.second().conninfo("muster") + " dbname=muster",
+                        "-f",
+                        report.folder() + "/muster/salvage.sql"));
+                try {
+                    Awaitility.await()
+                            .atMost(Duration.ofMinutes(2))
+                            .until(() -> !pair.second()
+                                    .ask("SELECT pid FROM pg_locks WHERE NOT granted")
+                                    .isEmpty());
+                } finally {
+                    writer.commit();
+                }
+                assertThat(salvage.get().err()).contains("has changed since both servers were compared");
+            }
+            assertThat(pair.second().ask("SELECT client FROM bill")).containsExactly("1");
         }
     }
 

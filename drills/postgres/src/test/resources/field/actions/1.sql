@@ -1,0 +1,6 @@
+DELETE FROM shop WHERE id = 1;
+DELETE FROM shop WHERE id = 2;
+DELETE FROM shop WHERE id = 3;
+DELETE FROM shop WHERE id = 4;
+DELETE FROM shop WHERE id = 5;
+DELETE FROM clerk WHERE id = 2;

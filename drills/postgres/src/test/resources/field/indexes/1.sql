@@ -1,0 +1,11 @@
+INSERT INTO member VALUES (11, 1, 'ANN@home', 'held'), (12, 2, 'ann@home', NULL), (13, 1, NULL, NULL);
+UPDATE member SET email = 'new@home' WHERE id = 1;
+UPDATE member SET email = 'Case@home' WHERE id = 2;
+DELETE FROM member WHERE id = 3;
+INSERT INTO member VALUES (14, 1, 'LEFT@home');
+INSERT INTO slug VALUES (11, '/a', true, NULL), (12, '/b', false, NULL), (13, '/a', false, 'held');
+UPDATE slug SET gone = false, note = 'held' WHERE id = 1;
+INSERT INTO login VALUES (11, 'ANN', 'held'), (12, 'Cid', NULL);
+INSERT INTO badge (id, code, note) VALUES (11, 'a', 'held'), (12, NULL, NULL);
+INSERT INTO tag VALUES (11, '{"name": "a", "n": 1}', 'held'), (12, '{"name": "b"}', NULL), (13, '{}', NULL);
+INSERT INTO word VALUES (11, 'A', 'held');

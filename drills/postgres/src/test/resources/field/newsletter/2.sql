@@ -1,0 +1,1 @@
+INSERT INTO reader VALUES (100, 'z@example.org');
