@@ -25,13 +25,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CheckCommandTest {
-    private static final String HOLDS = """
+    private static final String WRITES = """
             {:process 0, :type :invoke, :f :write, :value "<script>"}
             {:process 0, :type :ok, :f :write, :value "<script>"}
             {:process 1, :type :invoke, :f :write, :value "\\u001b[2J and a value that is longer than the room in its line"}
             {:process 1, :type :ok, :f :write}
             """;
-    private static final String STALE = HOLDS + """
+    private static final String HOLDS = """
+            {:process 3, :type :invoke, :f :write, :value 1}
+            {:process 3, :type :ok, :f :write, :value 1}
+            {:process 3, :type :invoke, :f :read}
+            {:process 3, :type :ok, :f :read, :value 1}
+            """;
+    private static final String STALE = WRITES + """
             {:process 2, :type :invoke, :f :read, :value nil}
             {:process 2, :type :ok, :f :read, :value "<script>"}
             """;
@@ -104,6 +110,42 @@ class CheckCommandTest {
     }
 
     @Test
+    void noEvidence_exitsWith2() throws Exception {
+        Typed typed = check(file("writes.edn", WRITES));
+        assertThat(typed.exit()).isEqualTo(Exit.UNDECIDED);
+        assertThat(typed.out()).contains("writes.edn: undecided");
+        assertThat(typed.err()).doesNotContain("--timeout", "-Xmx");
+    }
+
+    @Test
+    void events_areCountedOnScreenInJsonAndOnThePage() throws Exception {
+        String history = file("holds.edn", "; a comment\n{:process :nemesis, :type :info, :f :start}\n" + HOLDS);
+        String counts = "4 of clients, 1 of the nemesis, 0 refused; other lines: 1";
+        Path page = folder.resolve("check.html");
+        assertThat(check(history, "--html", page.toString()).out()).contains(counts);
+        assertThat(page).content().contains(counts);
+        assertThat(json(check(history, "-o", "json")).at("/files/0/events"))
+                .hasToString("{\"clients\":4,\"nemesis\":1,\"refused\":0,\"other\":1}");
+    }
+
+    @Test
+    void runWithoutTheLineThatSentACall_isRefused() throws Exception {
+        Path history = folder.resolve("history.jsonl");
+        try (HistoryLog log = HistoryLog.create(history)) {
+            call(log, 0, Operation.Kind.WRITE, "a", acked("a"));
+            call(log, 1, Operation.Kind.READ, null, acked("b"));
+        }
+        Files.write(
+                history,
+                Files.readAllLines(history).stream()
+                        .filter(line -> !line.startsWith("{\"send\":1"))
+                        .toList());
+        Typed typed = check(history.toString());
+        assertThat(typed.exit()).isEqualTo(Exit.USAGE);
+        assertThat(typed.err()).contains("history.jsonl:3:");
+    }
+
+    @Test
     void badInput_exitsWith64AndItsCode() throws Exception {
         String holds = file("holds.edn", HOLDS);
         Map<List<String>, String> codes = Map.of(
@@ -155,6 +197,8 @@ class CheckCommandTest {
         assertThat(file.path("format").asText()).isEqualTo("muster");
         assertThat(file.path("witness").findValuesAsText("line")).containsExactly("1", "3", "8");
         assertThat(file.path("witness").findValuesAsText("endLine")).containsExactly("2", "5", "9");
+        assertThat(file.at("/events/clients").asInt()).isEqualTo(6);
+        assertThat(file.at("/events/other").asInt()).isEqualTo(3);
     }
 
     @Test

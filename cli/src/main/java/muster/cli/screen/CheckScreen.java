@@ -26,13 +26,15 @@ public final class CheckScreen {
                 text,
                 "Format %s, model %s, initial %s; unknown outcomes: %d."
                         .formatted(verdict.format(), verdict.model(), verdict.initial(), verdict.unknown()));
+        paragraph(text, "Events: %s.".formatted(verdict.events().describe()));
         verdict.notes().forEach(note -> paragraph(text, note));
         return text.toString();
     }
 
     private static List<String> witness(List<ShownOperation> operations) {
-        TextTable table = new TextTable(false, false, false, false).row("LINES", "PROCESS", "OUTCOME", "OPERATION");
-        operations.forEach(each -> table.row(each.lines(), each.process(), each.outcome(), each.operation()));
+        TextTable table = new TextTable(false, false, false, false)
+                .row(operations.getFirst().event() == null ? "LINES" : "EVENTS", "PROCESS", "OUTCOME", "OPERATION");
+        operations.forEach(each -> table.row(each.places(), each.process(), each.outcome(), each.operation()));
         List<String> lines = table.lines();
         int column = lines.getFirst().indexOf("OPERATION");
         return lines.stream()

@@ -25,7 +25,9 @@ public final class CheckPage {
     private record SectionValues(
             String file,
             HistoryVerdict result,
+            String events,
             boolean hasWitness,
+            String unit,
             List<WitnessRow> rows,
             String picture,
             String caption) {}
@@ -58,9 +60,11 @@ public final class CheckPage {
         return new SectionValues(
                 history.file(),
                 history.verdict(),
+                history.verdict().events().describe(),
                 !witness.isEmpty(),
+                witness.isEmpty() || witness.getFirst().event() == null ? "Lines" : "Events",
                 witness.stream()
-                        .map(each -> new WitnessRow(each.lines(), each.process(), each.operation(), each.outcome()))
+                        .map(each -> new WitnessRow(each.places(), each.process(), each.operation(), each.outcome()))
                         .toList(),
                 new ClientTimelinePicture(timeline).draw(),
                 caption);

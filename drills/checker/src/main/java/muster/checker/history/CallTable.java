@@ -1,7 +1,9 @@
 package muster.checker.history;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import muster.checker.search.IndexSort;
 import muster.checker.search.LongIntMap;
 import muster.checker.search.TimedCall;
@@ -37,6 +39,52 @@ public final class CallTable {
         ends = new long[capacity];
     }
 
+    /** Shares all but the outcomes with another table. */
+    private CallTable(CallTable whole, int size) {
+        types = whole.types;
+        statuses = Arrays.copyOf(whole.statuses, size);
+        keys = whole.keys;
+        values = whole.values;
+        expected = whole.expected;
+        starts = whole.starts;
+        ends = Arrays.copyOf(whole.ends, size);
+        this.size = size;
+    }
+
+    /**
+     * Returns the calls as they stood at a time, with the same indexes: what was answered later is unknown. A violation in that table is
+     * one in this table too.
+     *
+     * @param later true to keep the calls that start later, as unknown ones
+     */
+    public CallTable until(long time, boolean later) {
+        int kept = size;
+        while (!later && kept > 0 && starts[kept - 1] > time) {
+            kept--;
+        }
+        CallTable prefix = new CallTable(this, kept);
+        for (int call = 0; call < kept; call++) {
+            if (ends[call] > time && ok(call)) {
+                prefix.statuses[call] = (byte) CallStatus.UNKNOWN.ordinal();
+                prefix.ends[call] = TimedCall.NEVER;
+            } else if (ends[call] > time && status(call) == CallStatus.MISMATCH) {
+                prefix.statuses[call] = (byte) CallStatus.FAILED.ordinal();
+            }
+        }
+        return prefix;
+    }
+
+    /** Returns the same calls, of whose reads only some are judged. */
+    public CallTable withReads(IntPredicate judged) {
+        CallTable fewer = new CallTable(this, size);
+        for (int call = 0; call < size; call++) {
+            if (type(call) == CallType.READ && !judged.test(call)) {
+                fewer.statuses[call] = (byte) CallStatus.IGNORED.ordinal();
+            }
+        }
+        return fewer;
+    }
+
     /**
      * Adds a call.
      *
@@ -69,6 +117,11 @@ public final class CallTable {
     /** True if the call certainly took effect. */
     public boolean ok(int call) {
         return status(call) == CallStatus.OK;
+    }
+
+    /** True if the call has a result that every order must explain. */
+    public boolean answered(int call) {
+        return ok(call) || status(call) == CallStatus.MISMATCH;
     }
 
     /** True if the call took effect, or may have. An unknown read has no effect. */

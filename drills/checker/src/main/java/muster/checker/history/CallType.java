@@ -34,7 +34,7 @@ public enum CallType {
                     case "txn" -> MULTI_KEY;
                     case "acquire", "lock" -> ACQUIRE;
                     case "release", "unlock" -> RELEASE;
-                    case "add" -> ADD;
+                    case "add", "broadcast" -> ADD;
                     case "transfer" -> TRANSFER;
                     default -> null;
                 });

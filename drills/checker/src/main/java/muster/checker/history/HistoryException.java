@@ -8,9 +8,20 @@ public final class HistoryException extends RuntimeException {
     private final int line;
 
     HistoryException(HistoryProblem problem, int line, String message) {
-        super(message);
+        // A file can have millions of refused events, and no trace is ever shown.
+        super(message, null, false, false);
         this.problem = problem;
         this.line = line;
+    }
+
+    /** Adds the number of the event, from 1, for a file whose events share lines. */
+    public HistoryException inEvent(int event) {
+        return new HistoryException(problem, line, "event %d: %s".formatted(event, getMessage()));
+    }
+
+    /** Adds what became of all events of the file. */
+    public HistoryException among(EventCounts events) {
+        return new HistoryException(problem, line, "%s (events: %s)".formatted(getMessage(), events.describe()));
     }
 
     public HistoryProblem problem() {

@@ -14,21 +14,29 @@ public enum HistoryProblem {
             "values are nested more than %s deep", "remove the value; only :process, :type, :f, :key and :value count"),
     TOO_LONG("a string, word or line is longer than %s bytes", "shorten it, or name the right format with --format"),
     TOO_MANY("the history has more than %s operations", "split it by key, and check the parts"),
-    FIELD_MISSING("the operation has no :%s", "give each operation :process, :type, :f and :value"),
+    STRAY_TEXT("this is no operation: %s", "remove that text, or make it a comment with ; at its start"),
+    FIELD_MISSING("the operation has no %s", "give each event a process, type, f and value, even if the value is nil"),
+    FIELD_MISNAMED(
+            "the operation has no %s, but has %s", "rename the field; Muster reads process, type, f, key and value"),
+    KEY_MISSING("the operation has no key, but that in %s has one", "give each operation its key"),
     FIELD_REPEATED("the map has the key %s twice", "remove one; a closing brace may be missing"),
     UNKNOWN_TYPE("the type %s is none of invoke, ok, fail and info", "correct the type"),
     STILL_OPEN(
-            "process %s invokes an operation while that of line %s has not completed",
+            "process %s invokes an operation while that of %s has not completed",
             "add the completion (:info if it is unknown), or use another process"),
     NOT_INVOKED(
             "process %s completes an operation that it did not invoke",
             "add the invocation; a history must not be cut off at its start"),
-    OTHER_FUNCTION("process %s completes %s, but invoked %s in line %s", "correct one of the two lines"),
-    OTHER_ARGUMENT("the completion has %s, but its invocation in line %s has %s", "correct one of the two lines"),
+    NOT_SENT("call %s ends here, but no earlier line sends it", "give the whole history.jsonl, as the run wrote it"),
+    OTHER_FUNCTION("process %s completes %s, but invoked %s in %s", "correct one of the two lines"),
+    OTHER_ARGUMENT("the completion has %s, but its invocation in %s has %s", "correct one of the two lines"),
     TRANSACTIONAL(
             "this is a transactional history (%s), which Muster does not check",
             "check it with Elle: https://github.com/jepsen-io/elle"),
     UNKNOWN_FUNCTION("no model has the function %s", "see the models and their functions: muster check --help"),
+    SET_OR_COUNTER(
+            "every read returned nil, so the adds may be those of a set or of a counter",
+            "name the model: --model set, or --model counter"),
     FUNCTION_NOT_IN_MODEL("the model %s has no function %s", "see the models and their functions: muster check --help"),
     FUNCTIONS_EXCLUDE(
             "%s cannot be checked in one history with %s", "write each of its operations as a txn of reads and writes"),

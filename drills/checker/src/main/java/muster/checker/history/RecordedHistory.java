@@ -2,7 +2,9 @@ package muster.checker.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of a file as it has them, each invocation joined with its completion, before a model gives them a meaning. Processes, keys
@@ -35,6 +37,11 @@ public final class RecordedHistory {
     private int[][] blocks = new int[4][];
     private int size;
     private int events;
+    private int nemesisEvents;
+    private int otherLines;
+    private boolean sharedLines;
+    private final BitSet finalReads = new BitSet();
+    private final BitSet withoutValue = new BitSet();
 
     public RecordedHistory(HistoryFormat format) {
         this.format = format;
@@ -75,6 +82,32 @@ public final class RecordedHistory {
         set(operation, END, events++);
     }
 
+    /** Counts an event of the nemesis, in its place among the others. */
+    public void skipNemesis() {
+        nemesisEvents++;
+        events++;
+    }
+
+    /** Counts lines that are no events. */
+    public void skipLines(int count) {
+        otherLines += count;
+    }
+
+    /** Records that two events start in one line, so that a line does not name an event. */
+    public void shareLines() {
+        sharedLines = true;
+    }
+
+    /** Records that the test made a read after its faults had ended. */
+    public void markFinal(int operation) {
+        finalReads.set(operation);
+    }
+
+    /** Records that an invocation lacks the field for its value, which is not the same as nil. */
+    public void markWithoutValue(int operation) {
+        withoutValue.set(operation);
+    }
+
     /** Adds a sentence about what was left out of the history. */
     public void note(String sentence) {
         notes.add(sentence);
@@ -98,6 +131,39 @@ public final class RecordedHistory {
 
     public List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    public EventCounts counts() {
+        return new EventCounts(events - nemesisEvents, nemesisEvents, 0, otherLines);
+    }
+
+    public boolean sharedLines() {
+        return sharedLines;
+    }
+
+    public boolean markedFinal(int operation) {
+        return finalReads.get(operation);
+    }
+
+    public boolean withoutValue(int operation) {
+        return withoutValue.get(operation);
+    }
+
+    /** Names the invocation: "line 17", or "event 17" where events share lines. */
+    public String place(int operation) {
+        return sharedLines ? "event " + (start(operation) + 1) : "line " + line(operation);
+    }
+
+    /** Names the completion in the same way. */
+    public String endPlace(int operation) {
+        return sharedLines ? "event " + (end(operation) + 1) : "line " + endLine(operation);
+    }
+
+    /** Creates an error at the completion of an operation, or else at its invocation. */
+    public HistoryException refusal(
+            HistoryProblem problem, int operation, boolean completion, @Nullable Object... arguments) {
+        HistoryException error = problem.at(completion ? endLine(operation) : line(operation), arguments);
+        return sharedLines ? error.inEvent((completion ? end(operation) : start(operation)) + 1) : error;
     }
 
     public int size() {
@@ -140,12 +206,12 @@ public final class RecordedHistory {
         return get(operation, END_LINE);
     }
 
-    /** The number of invocations and completions before the invocation. */
+    /** The number of events before the invocation. */
     public int start(int operation) {
         return get(operation, START);
     }
 
-    /** The number of invocations and completions before the completion; 0 if there is none. */
+    /** The number of events before the completion; 0 if there is none. */
     public int end(int operation) {
         return get(operation, END);
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.checker.history.CallTable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts with atomic transfers and reads of all balances. The value of a transfer is the vector {@code [from to amount]}, and that of a
- * read is a map; an account that it lacks has 0. Totals and signs are checked first, as Jepsen does; the search then finds stale reads.
+ * read is a map; an account that it lacks has 0. Accounts, totals and signs are checked first, as Jepsen does; the search then finds stale reads.
  */
 final class BankModel implements Model<BankModel.BankState, BankModel.BankCall> {
     /**
@@ -44,14 +45,20 @@ final class BankModel implements Model<BankModel.BankState, BankModel.BankCall> 
 
     /**
      * @param initial a map of balances, their total, or nil if the first read tells both
+     * @param accounts the accounts that a read may have
      */
     static CheckerResult check(
-            CallTable table, ValueTable values, int initial, boolean negativeAllowed, SearchBudget budget) {
+            CallTable table,
+            ValueTable values,
+            int initial,
+            BankAccounts accounts,
+            boolean negativeAllowed,
+            SearchBudget budget) {
         boolean known = values.shape(initial) == ValueTable.Shape.MAP;
         OptionalLong total = known ? OptionalLong.of(total(values, initial)) : values.integer(initial);
         List<int[]> banks = table.byKey();
         for (int[] calls : banks) {
-            Violation violation = scan(table, values, calls, total, negativeAllowed);
+            Violation violation = scan(table, values, table.byEnd(calls), total, accounts, negativeAllowed);
             if (violation != null) {
                 return new CheckerResult.Broken(violation);
             }
@@ -80,12 +87,24 @@ final class BankModel implements Model<BankModel.BankState, BankModel.BankCall> 
     }
 
     private static @Nullable Violation scan(
-            CallTable table, ValueTable values, int[] calls, OptionalLong given, boolean negativeAllowed) {
+            CallTable table,
+            ValueTable values,
+            int[] calls,
+            OptionalLong given,
+            BankAccounts accounts,
+            boolean negativeAllowed) {
         int first = ABSENT;
         OptionalLong expected = given;
         for (int call : calls) {
             if (table.type(call) != CallType.READ || !table.ok(call)) {
                 continue;
+            }
+            if (table.value(call) == ValueTable.NIL
+                    || account(values, table.value(call), OptionalLong::isEmpty) != ABSENT) {
+                return Violation.of(Violation.Type.NIL_BALANCE, call);
+            }
+            if (accounts.stranger(call) != ABSENT) {
+                return Violation.of(Violation.Type.UNKNOWN_ACCOUNT, accounts.firstRead(call), call);
             }
             Map<String, Long> balances = balances(values, table.value(call));
             long total = balances.values().stream().mapToLong(Long::longValue).sum();
@@ -102,6 +121,16 @@ final class BankModel implements Model<BankModel.BankState, BankModel.BankCall> 
             }
         }
         return null;
+    }
+
+    /** The first account of a map whose balance meets a condition, where nil is empty; absent if there is none. */
+    static int account(ValueTable values, int map, Predicate<OptionalLong> condition) {
+        for (int i = 0; i < values.size(map); i += 2) {
+            if (condition.test(values.integer(values.element(map, i + 1)))) {
+                return values.element(map, i);
+            }
+        }
+        return ABSENT;
     }
 
     /** The sum of a map of balances. */

@@ -31,19 +31,23 @@ final class CallTranslation {
     CallTranslation(RecordedHistory history, ModelOptions options) {
         this.history = history;
         values = history.values();
-        boolean keys = false;
+        int firstKeyed = -1;
         for (int operation = 0; operation < history.size(); operation++) {
             types.add(history.type(operation));
-            keys |= history.key(operation) != ValueTable.NIL;
+            firstKeyed = firstKeyed < 0 && history.key(operation) != ValueTable.NIL ? operation : firstKeyed;
         }
-        keyField = keys;
-        tuples = !keys && hasTuples();
+        keyField = firstKeyed >= 0;
+        for (int operation = 0; keyField && operation < history.size(); operation++) {
+            if (history.key(operation) == ValueTable.NIL && history.type(operation) != CallType.MULTI_KEY) {
+                throw history.refusal(HistoryProblem.KEY_MISSING, operation, false, history.place(firstKeyed));
+            }
+        }
+        tuples = !keyField && hasTuples();
         model = options.model() == null ? recognize() : options.model();
         boolean knossos = history.format() != HistoryFormat.PORCUPINE
                 && history.format() != HistoryFormat.MUSTER
                 && (model == ModelKind.REGISTER || types.contains(CallType.MULTI_KEY));
-        ignoreNil = (model == ModelKind.REGISTER || model == ModelKind.KV)
-                && (options.ignoreNilReads() == null ? knossos : options.ignoreNilReads());
+        ignoreNil = options.ignoreNilReads() == null ? knossos || model == ModelKind.COUNTER : options.ignoreNilReads();
     }
 
     ModelKind model() {
@@ -67,22 +71,48 @@ final class CallTranslation {
         return ignoredReads;
     }
 
-    /** True if each value is {@code [key value]}, as from {@code jepsen.independent}. A register may hold pairs, so that needs evidence. */
+    /**
+     * True if each value is {@code [key value]}, as from {@code jepsen.independent}. A register may hold pairs, so that needs evidence.
+     *
+     * @throws HistoryException if there is evidence, but an operation lacks its key
+     */
     private boolean hasTuples() {
-        boolean evidence = false;
+        boolean keyAlone = false;
+        boolean keyedSwap = false;
+        boolean keyInResult = false;
+        int firstPlain = -1;
+        boolean plainValues = false;
         for (int operation = 0; operation < history.size(); operation++) {
             int argument = history.argument(operation);
-            if (!values.isVector(argument, 2)) {
-                return false;
+            CallType type = history.type(operation);
+            if (isFlatSwap(operation)) {
+                keyedSwap = true;
+            } else if (values.isVector(argument, 2)) {
+                int second = values.element(argument, 1);
+                switch (type) {
+                    case READ, ACQUIRE, RELEASE, DELETE -> keyAlone |= second == ValueTable.NIL;
+                    case COMPARE_AND_SET ->
+                        keyedSwap |= values.isVector(second, 2) && !values.isVector(values.element(argument, 0), 2);
+                    default -> {}
+                }
+            } else {
+                firstPlain = firstPlain < 0 ? operation : firstPlain;
+                plainValues |= !history.withoutValue(operation);
+                keyInResult |= values.isVector(history.result(operation), 2);
             }
-            int second = values.element(argument, 1);
-            evidence |= switch (history.type(operation)) {
-                case READ, ACQUIRE, RELEASE, DELETE -> second == ValueTable.NIL;
-                case COMPARE_AND_SET -> values.isVector(second, 2) && !values.isVector(values.element(argument, 0), 2);
-                default -> false;
-            };
         }
-        return evidence;
+        if (firstPlain >= 0 && (keyAlone || (!plainValues && (keyedSwap || keyInResult)))) {
+            throw history.withoutValue(firstPlain)
+                    ? history.refusal(
+                            HistoryProblem.FIELD_MISSING, firstPlain, false, "value, but others have [key value]")
+                    : wrong(firstPlain, false, "[key value] like the others", history.argument(firstPlain));
+        }
+        return firstPlain < 0 && (keyAlone || keyedSwap);
+    }
+
+    /** True for a compare-and-set of {@code [key expected new]}. */
+    private boolean isFlatSwap(int operation) {
+        return history.type(operation) == CallType.COMPARE_AND_SET && values.isVector(history.argument(operation), 3);
     }
 
     /** The first function that only some models have decides; a later one that does not fit is then reported with its line. */
@@ -101,7 +131,12 @@ final class CallTranslation {
         return switch (telling) {
             case ACQUIRE, RELEASE -> ModelKind.MUTEX;
             case TRANSFER -> ModelKind.BANK;
-            case ADD -> read == ValueTable.Shape.SCALAR ? ModelKind.COUNTER : ModelKind.SET;
+            case ADD -> {
+                if (read == null) {
+                    requireNoCounter();
+                }
+                yield read == ValueTable.Shape.SCALAR ? ModelKind.COUNTER : ModelKind.SET;
+            }
             default -> {
                 boolean kv = (keyField && history.format() != HistoryFormat.MUSTER)
                         || has(CallType.APPEND)
@@ -114,8 +149,29 @@ final class CallTranslation {
         };
     }
 
+    /** A read of nil is an empty set, but says nothing about a counter. Without any read, the two have the same verdict. */
+    private void requireNoCounter() {
+        int read = -1;
+        for (int operation = history.size() - 1; operation >= 0; operation--) {
+            if (history.type(operation) == CallType.READ) {
+                read = history.status(operation) == CallStatus.OK ? operation : read;
+            } else if (values.integer(argument(operation)).isEmpty()) {
+                return;
+            }
+        }
+        if (read >= 0) {
+            throw history.refusal(HistoryProblem.SET_OR_COUNTER, read, true);
+        }
+    }
+
     private int argument(int operation) {
-        return tuples ? values.element(history.argument(operation), 1) : history.argument(operation);
+        return tuples ? withoutKey(history.argument(operation)) : history.argument(operation);
+    }
+
+    private int withoutKey(int tuple) {
+        return values.size(tuple) == 2
+                ? values.element(tuple, 1)
+                : values.vector(values.element(tuple, 1), values.element(tuple, 2));
     }
 
     private int key(int operation) {
@@ -127,8 +183,8 @@ final class CallTranslation {
         if (!tuples || result == ValueTable.NIL) {
             return result;
         }
-        if (values.isVector(result, 2) && values.element(result, 0) == key(operation)) {
-            return values.element(result, 1);
+        if (values.isVector(result, isFlatSwap(operation) ? 3 : 2) && values.element(result, 0) == key(operation)) {
+            return withoutKey(result);
         }
         if (history.type(operation) == CallType.READ) {
             throw wrong(operation, true, "[%s value]".formatted(values.text(key(operation))), result);
@@ -145,10 +201,10 @@ final class CallTranslation {
             CallType type = history.type(operation);
             CallStatus status = history.status(operation);
             if (!model.has(type)) {
-                throw HistoryProblem.FUNCTION_NOT_IN_MODEL.at(history.line(operation), model.id(), type.id());
+                throw history.refusal(HistoryProblem.FUNCTION_NOT_IN_MODEL, operation, false, model.id(), type.id());
             }
             if (has(CallType.MULTI_KEY) && (type == CallType.APPEND || type == CallType.COMPARE_AND_SET)) {
-                throw HistoryProblem.FUNCTIONS_EXCLUDE.at(history.line(operation), type.id(), "txn");
+                throw history.refusal(HistoryProblem.FUNCTIONS_EXCLUDE, operation, false, type.id(), "txn");
             }
             int value = value(operation);
             int expected = ValueTable.NIL;
@@ -156,9 +212,8 @@ final class CallTranslation {
                 expected = values.element(value, 0);
                 value = values.element(value, 1);
             } else if (type == CallType.READ && status == CallStatus.OK && value == ValueTable.NIL) {
-                boolean ignored = ignoreNil || model == ModelKind.COUNTER || model == ModelKind.BANK;
-                status = ignored ? CallStatus.IGNORED : status;
-                ignoredReads += ignored ? 1 : 0;
+                status = ignoreNil ? CallStatus.IGNORED : status;
+                ignoredReads += ignoreNil ? 1 : 0;
             }
             table.add(
                     type == CallType.DELETE ? CallType.WRITE : type,
@@ -216,8 +271,13 @@ final class CallTranslation {
         require(values.isVector(argument, 2), operation, false, "[expected new]", argument);
         int result = result(operation);
         if (values.isVector(result, 2) && result != argument) {
-            throw HistoryProblem.OTHER_ARGUMENT.at(
-                    history.endLine(operation), values.text(result), history.line(operation), values.text(argument));
+            throw history.refusal(
+                    HistoryProblem.OTHER_ARGUMENT,
+                    operation,
+                    true,
+                    values.text(result),
+                    history.place(operation),
+                    values.text(argument));
         }
         return argument;
     }
@@ -264,8 +324,10 @@ final class CallTranslation {
     }
 
     private HistoryException wrong(int operation, boolean completion, String needed, int value) {
-        return HistoryProblem.WRONG_VALUE.at(
-                completion ? history.endLine(operation) : history.line(operation),
+        return history.refusal(
+                HistoryProblem.WRONG_VALUE,
+                operation,
+                completion,
                 history.type(operation).id(),
                 needed,
                 values.text(value));

@@ -40,11 +40,9 @@ final class CounterModel implements Model<Long, CounterModel.CounterCall> {
 
     static CheckerResult check(CallTable table, ValueTable values, long initial, SearchBudget budget) {
         List<int[]> counters = table.byKey();
-        for (int[] calls : counters) {
-            Violation violation = new CounterModel(table, values, calls, initial).scan(calls);
-            if (violation != null) {
-                return new CheckerResult.Broken(violation);
-            }
+        Violation violation = scan(table, values, counters, initial);
+        if (violation != null) {
+            return new CheckerResult.Broken(violation);
         }
         return TableSearch.check(
                 table,
@@ -54,6 +52,17 @@ final class CounterModel implements Model<Long, CounterModel.CounterCall> {
                         table.type(call) == CallType.READ,
                         values.integer(table.value(call)).orElse(0)),
                 budget);
+    }
+
+    /** Compares the reads of some counters with their bounds and with each other; null if they fit. */
+    static @Nullable Violation scan(CallTable table, ValueTable values, List<int[]> counters, long initial) {
+        for (int[] calls : counters) {
+            Violation violation = new CounterModel(table, values, calls, initial).scan(calls);
+            if (violation != null) {
+                return violation;
+            }
+        }
+        return null;
     }
 
     /** Returns the bounds of one read. */
@@ -106,9 +115,11 @@ final class CounterModel implements Model<Long, CounterModel.CounterCall> {
             long number = number(call);
             Ended before = beforeRead.remove(call);
             if (before != null) {
-                if (number < initial + before.increases() + startedDecreases
-                        || number > initial + before.decreases() + startedIncreases) {
-                    return Violation.of(Violation.Type.OUT_OF_BOUNDS, before.lastAdd(), call);
+                boolean low = number < initial + before.increases() + startedDecreases;
+                if (low || number > initial + before.decreases() + startedIncreases) {
+                    // A read that is too high misses no addition.
+                    boolean alone = !low && number > initial + startedIncreases;
+                    return Violation.of(Violation.Type.OUT_OF_BOUNDS, alone ? ABSENT : before.lastAdd(), call);
                 }
                 if (grows && before.highestRead() != ABSENT && number < number(before.highestRead())) {
                     return Violation.of(Violation.Type.DECREASED, before.highestRead(), call);

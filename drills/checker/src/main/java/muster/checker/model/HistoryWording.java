@@ -5,7 +5,9 @@ import static muster.checker.search.Violation.ABSENT;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import muster.checker.history.CallStatus;
 import muster.checker.history.CallTable;
@@ -14,7 +16,7 @@ import muster.checker.history.RecordedHistory;
 import muster.checker.history.ValueTable;
 import muster.checker.search.Violation;
 
-/** Puts the operations of a history, and its violations, into words. An operation is named by the line of its invocation. */
+/** Puts the operations of a history, and its violations, into words. An operation is named by the place of its invocation. */
 public final class HistoryWording {
     private final ModelledHistory history;
     private final RecordedHistory recorded;
@@ -59,8 +61,8 @@ public final class HistoryWording {
             case UNKNOWN -> "unanswered ";
             case OK, IGNORED -> "";
         };
-        return "the %s%s%s (line %d)"
-                .formatted(status, words[0], words.length == 1 ? "" : " of " + words[1], recorded.line(call));
+        return "the %s%s%s (%s)"
+                .formatted(status, words[0], words.length == 1 ? "" : " of " + words[1], recorded.place(call));
     }
 
     /** Says what happened, in one sentence. */
@@ -85,7 +87,7 @@ public final class HistoryWording {
                                 .toList(),
                         last);
             case NO_ORDER_NEARBY ->
-                "%s fits no order of the operations up to line %d".formatted(named(last), recorded.endLine(last));
+                "%s fits no order of the operations up to %s".formatted(named(last), recorded.endPlace(last));
             case NEVER_WRITTEN ->
                 "%s saw %s, which nobody had %s by then".formatted(reader(last), unwritten(last), written());
             case REFUSED_WRITE ->
@@ -100,8 +102,8 @@ public final class HistoryWording {
                         .formatted(named(first));
             case REVERSED ->
                 calls.type(last) == CallType.READ
-                        ? "%s is stale: %s shows that its value had been replaced, and ended before line %d"
-                                .formatted(named(last), named(first), recorded.line(last))
+                        ? "%s is stale: %s shows that its value had been replaced, and ended before %s"
+                                .formatted(named(last), named(first), recorded.place(last))
                         : "%s ended before %s began, but needs its effect".formatted(named(first), named(last));
             case STALE -> stale(first, roles.get(1), roles.get(2), last);
             case MISSING_ELEMENT ->
@@ -132,10 +134,31 @@ public final class HistoryWording {
                                 reader(last));
             case OUT_OF_BOUNDS -> outOfBounds(last);
             case DECREASED ->
-                "%s began after %s had ended, although the counter only grows".formatted(named(last), named(first));
+                "%s began after %s had ended, although up to then the counter only grows"
+                        .formatted(named(last), named(first));
             case WRONG_TOTAL -> wrongTotal(first, last);
-            case NEGATIVE_BALANCE -> "%s has a negative balance".formatted(named(last));
+            case NEGATIVE_BALANCE ->
+                "%s has a negative balance for account %s"
+                        .formatted(named(last), account(last, balance -> balance.orElse(0) < 0));
+            case NIL_BALANCE ->
+                calls.value(last) == ValueTable.NIL
+                        ? "%s succeeded, but returned nil instead of the balances".formatted(reader(last))
+                        : "%s has nil as the balance of account %s"
+                                .formatted(reader(last), account(last, OptionalLong::isEmpty));
+            case UNKNOWN_ACCOUNT ->
+                "%s has the account %s, which %s"
+                        .formatted(
+                                reader(last),
+                                values.text(history.accounts().stranger(last)),
+                                first == ABSENT
+                                        ? "--initial does not list"
+                                        : "neither the first read (%s) nor any transfer names"
+                                                .formatted(recorded.place(first)));
         };
+    }
+
+    private String account(int read, Predicate<OptionalLong> condition) {
+        return values.text(BankModel.account(values, calls.value(read), condition));
     }
 
     private String noOrder(List<Integer> earlier, int last) {
@@ -170,11 +193,11 @@ public final class HistoryWording {
         boolean chained = old != ABSENT
                 && calls.value(old) != RegisterCheck.seen(calls, last)
                 && calls.value(old) != calls.value(last);
-        return "%s is stale: %s ended before line %d%s"
+        return "%s is stale: %s ended before %s%s"
                 .formatted(
                         named(last),
                         order,
-                        recorded.line(last),
+                        recorded.place(last),
                         chained
                                 ? "; only compare-and-sets lead from %s to the stale value"
                                         .formatted(values.text(calls.value(old)))
@@ -204,7 +227,7 @@ public final class HistoryWording {
 
     /** Names a read without its value, which the sentence gives in its own way. */
     private String reader(int call) {
-        return calls.type(call) == CallType.READ ? "the read in line " + recorded.line(call) : named(call);
+        return calls.type(call) == CallType.READ ? "the read in " + recorded.place(call) : named(call);
     }
 
     private boolean set() {
@@ -221,8 +244,10 @@ public final class HistoryWording {
         }
         Set<Integer> added = elements(history.initial());
         IntStream.range(0, calls.size())
-                .filter(add ->
-                        calls.type(add) == CallType.ADD && calls.possible(add) && calls.key(add) == calls.key(call))
+                .filter(add -> calls.type(add) == CallType.ADD
+                        && calls.possible(add)
+                        && calls.key(add) == calls.key(call)
+                        && calls.start(add) <= calls.end(call))
                 .forEach(add -> added.add(calls.value(add)));
         return values.text(firstNotIn(calls.value(call), added));
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import muster.checker.read.HistoryParser;
 import muster.checker.search.CheckerResult;
 import muster.checker.search.SearchBudget;
 import muster.checker.search.Violation;
+import org.jspecify.annotations.Nullable;
 
 /** A recorded history under one of the built-in models, ready to be decided. Operations and calls have the same indexes. */
 public final class ModelledHistory {
@@ -28,6 +30,9 @@ public final class ModelledHistory {
     private final boolean negativeBalances;
     private final List<String> notes;
     private final int initial;
+    private final boolean initialGiven;
+    private final IntUnaryOperator initialByKey;
+    private final @Nullable BankAccounts accounts;
 
     /**
      * @throws HistoryException if the history is empty, or if an operation or the initial state does not fit the model
@@ -45,9 +50,40 @@ public final class ModelledHistory {
         int ignored = translation.ignoredReads();
         if (ignored > 0) {
             notes.add((ignored == 1 ? "1 read of nil was" : ignored + " reads of nil were") + " not judged"
-                    + (translation.ignoresNil() ? ", as in Knossos. If nil means unset: --nil unset" : "."));
+                    + switch (model()) {
+                        case REGISTER, KV -> ", as in Knossos. If nil means unset: --nil unset";
+                        case COUNTER -> ". If nil means 0: --nil unset";
+                        case MUTEX, SET, BANK -> ".";
+                    });
         }
-        initial = options.initial() == null ? usualInitial() : given(options.initial());
+        initialGiven = options.initial() != null;
+        int stated = options.initial() == null ? usualInitial() : given(options.initial());
+        boolean bank = model() == ModelKind.BANK;
+        initial = bank && values.integer(stated).isPresent() ? eachOrTotal(stated) : stated;
+        initialByKey = initialByKey();
+        accounts = bank
+                ? new BankAccounts(
+                        calls, values, values.shape(stated) == ValueTable.Shape.MAP ? stated : ValueTable.NIL)
+                : null;
+        if (bank && initial == ValueTable.NIL) {
+            noteAssumedTotal();
+        }
+    }
+
+    private void noteAssumedTotal() {
+        int first = IntStream.range(0, calls.size())
+                .map(accounts()::firstRead)
+                .filter(read -> read != Violation.ABSENT && calls.value(read) != ValueTable.NIL)
+                .findFirst()
+                .orElse(Violation.ABSENT);
+        if (first != Violation.ABSENT) {
+            notes.add(("The total was assumed to be %d, as in the first read (%s)%s, so money that was lost before it"
+                            + " is not seen. Give the true total with --initial.")
+                    .formatted(
+                            BankModel.total(values, calls.value(first)),
+                            recorded.place(first),
+                            keyed() ? ", and likewise for each key" : ""));
+        }
     }
 
     private int usualInitial() {
@@ -120,14 +156,14 @@ public final class ModelledHistory {
         if (needed != null) {
             throw HistoryProblem.WRONG_INITIAL.at(0, model().id(), needed, values.text(value));
         }
-        return model() == ModelKind.BANK && number ? eachOrTotal(value) : value;
+        return value;
     }
 
     /** People give the balance of each account as often as the total. The first read tells which one it is. */
     private int eachOrTotal(int number) {
         long amount = values.integer(number).orElseThrow();
         for (int call = 0; call < calls.size(); call++) {
-            if (calls.type(call) == CallType.READ && calls.ok(call)) {
+            if (calls.type(call) == CallType.READ && calls.ok(call) && calls.value(call) != ValueTable.NIL) {
                 int read = calls.value(call);
                 Map<String, Long> each = new HashMap<>();
                 for (int i = 0; i < values.size(read); i += 2) {
@@ -139,23 +175,37 @@ public final class ModelledHistory {
         return number;
     }
 
-    /** Decides the history. */
+    /** Decides the history. A violation is the earliest one. That it holds does not mean that it has {@link HistoryEvidence}. */
     public CheckerResult decide(SearchBudget budget) {
+        return EarliestViolation.find(calls, budget, this::decide);
+    }
+
+    private CheckerResult decide(CallTable table, SearchBudget budget) {
         return switch (model()) {
             case REGISTER, KV -> {
                 if (translation.has(CallType.MULTI_KEY)) {
-                    yield MultiKeyModel.check(calls, values, initialByKey(), translation.ignoresNil(), budget);
+                    yield MultiKeyModel.check(table, values, initialByKey, translation.ignoresNil(), budget);
                 }
                 yield translation.has(CallType.APPEND)
-                        ? AppendModel.check(calls, values, initialByKey(), budget)
-                        : RegisterCheck.check(calls, initialByKey(), budget);
+                        ? AppendModel.check(table, values, initialByKey, budget)
+                        : RegisterCheck.decide(table, initialByKey, budget);
             }
-            case MUTEX -> MutexModel.check(calls, values.name(initial).equals("held"), budget);
-            case SET -> SetCheck.check(calls, values, initial);
+            case MUTEX -> MutexModel.check(table, values.name(initial).equals("held"), budget);
+            case SET -> SetCheck.check(table, values, initial);
             case COUNTER ->
-                CounterModel.check(calls, values, values.integer(initial).orElseThrow(), budget);
-            case BANK -> BankModel.check(calls, values, initial, negativeBalances, budget);
+                CounterModel.check(table, values, values.integer(initial).orElseThrow(), budget);
+            case BANK -> BankModel.check(table, values, initial, accounts(), negativeBalances, budget);
         };
+    }
+
+    /** Decides the calls with only their final reads, and with little effort. For a counter the bounds suffice, as in Jepsen. */
+    CheckerResult decideFinal(CallTable table, SearchBudget budget) {
+        if (model() != ModelKind.COUNTER) {
+            return decide(table, budget.verdictOnly().withRounds(1));
+        }
+        Violation violation = CounterModel.scan(
+                table, values, table.byKey(), values.integer(initial).orElseThrow());
+        return violation == null ? new CheckerResult.Holds(0, 0) : new CheckerResult.Broken(violation);
     }
 
     /** Where operations have keys, a map gives each key its own initial value. */
@@ -171,11 +221,14 @@ public final class ModelledHistory {
         return key -> byCode.computeIfAbsent(key, _ -> byName.getOrDefault(values.name(key), ValueTable.NIL));
     }
 
-    /** Names the options that would explain a violation if the history was misunderstood, one sentence each. */
-    public List<String> hints(Violation violation) {
+    /** Names what would explain a violation, such as an option or a weaker promise, one sentence each. */
+    public List<String> hints(Violation violation, SearchBudget budget) {
         int last = violation.calls().getLast();
         if (violation.type() == Violation.Type.NEGATIVE_BALANCE) {
             return List.of("If accounts may be overdrawn: --allow-negative");
+        }
+        if (violation.type() == Violation.Type.NIL_BALANCE && calls.value(last) == ValueTable.NIL) {
+            return List.of("If nil means that the result is unknown: --nil any");
         }
         boolean beforeAnyWrite = violation.type() == Violation.Type.NEVER_WRITTEN
                 && initial == ValueTable.NIL
@@ -183,7 +236,9 @@ public final class ModelledHistory {
                         .noneMatch(call -> calls.key(call) == calls.key(last)
                                 && calls.ok(call)
                                 && calls.end(call) < calls.start(last));
-        return beforeAnyWrite ? List.of("If the register started with that value, give it with --initial.") : List.of();
+        return beforeAnyWrite
+                ? List.of("If the register started with that value, give it with --initial.")
+                : FinalReads.describe(this, violation, budget);
     }
 
     public ModelKind model() {
@@ -205,6 +260,23 @@ public final class ModelledHistory {
 
     int initial() {
         return initial;
+    }
+
+    int initial(int key) {
+        return initialByKey.applyAsInt(key);
+    }
+
+    boolean initialGiven() {
+        return initialGiven;
+    }
+
+    boolean ignoresNil() {
+        return translation.ignoresNil();
+    }
+
+    /** The accounts, if the model is a bank. */
+    BankAccounts accounts() {
+        return Objects.requireNonNull(accounts);
     }
 
     /** The initial state for people. */

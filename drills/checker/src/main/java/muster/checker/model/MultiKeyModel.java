@@ -68,7 +68,8 @@ final class MultiKeyModel implements Model<Map<Integer, Integer>, List<MultiKeyM
         return root;
     }
 
-    private static List<KeyAccess> accesses(CallTable table, ValueTable values, int call, boolean ignoreNil) {
+    /** The writes of a call, and its reads that are judged. */
+    static List<KeyAccess> accesses(CallTable table, ValueTable values, int call, boolean ignoreNil) {
         int value = table.value(call);
         if (table.type(call) != CallType.MULTI_KEY) {
             return List.of(new KeyAccess(table.type(call) == CallType.WRITE, table.key(call), value));

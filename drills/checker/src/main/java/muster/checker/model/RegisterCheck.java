@@ -17,13 +17,18 @@ public final class RegisterCheck {
     private RegisterCheck() {}
 
     /**
-     * Decides all registers of a table.
+     * Decides all registers of a table. A violation is the earliest one.
      *
      * @param initial the value of each key before its first write
      */
     public static CheckerResult check(CallTable table, IntUnaryOperator initial, SearchBudget budget) {
+        return EarliestViolation.find(table, budget, (calls, effort) -> decide(calls, initial, effort));
+    }
+
+    /** As {@link #check}, with any violation. */
+    static CheckerResult decide(CallTable table, IntUnaryOperator initial, SearchBudget budget) {
         List<int[]> registers = table.byKey();
-        List<CodedHistory> searched = new ArrayList<>();
+        List<int[]> repeating = new ArrayList<>();
         long judged = 0;
         for (int[] calls : registers) {
             int first = initial.applyAsInt(table.key(calls[0]));
@@ -33,11 +38,17 @@ public final class RegisterCheck {
                 return new CheckerResult.Broken(violation);
             }
             if (zones == null || hasMismatch(table, calls)) {
-                searched.add(RegisterMachine.code(table, calls, first));
+                repeating.add(calls);
             } else {
                 judged += zones.judged();
             }
         }
+        if (budget.rounds() == 0 && !repeating.isEmpty()) {
+            return EarliestViolation.NOT_SEARCHED;
+        }
+        List<CodedHistory> searched = repeating.stream()
+                .map(calls -> RegisterMachine.code(table, calls, initial.applyAsInt(table.key(calls[0]))))
+                .toList();
         return switch (Linearizability.check(searched, budget)) {
             case CheckerResult.Holds holds -> new CheckerResult.Holds(judged + holds.calls(), registers.size());
             case CheckerResult.Broken broken -> broken;

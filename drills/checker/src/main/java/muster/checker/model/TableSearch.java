@@ -28,6 +28,9 @@ final class TableSearch {
             IntFunction<C> meaning,
             SearchBudget budget) {
         List<CodedHistory> histories = new ArrayList<>();
+        if (budget.rounds() == 0) {
+            return EarliestViolation.NOT_SEARCHED;
+        }
         for (int[] calls : partitions) {
             InternedModel<S, C> machine = new InternedModel<>(models.apply(calls));
             CodedHistory history = new CodedHistory(machine, calls.length);

@@ -35,6 +35,7 @@ final class ZoneCheck {
 
     private int[] earliest = {};
     private int[] latest = {};
+    private int[] blockOfCluster = {};
     private int blocks;
     private long judged;
 
@@ -145,13 +146,13 @@ final class ZoneCheck {
     private @Nullable Violation formBlocks() {
         earliest = absent();
         latest = absent();
-        boolean[] placed = new boolean[size];
+        blockOfCluster = absent();
         for (int head = 0; head < size; head++) {
             if (head != INITIAL && (!observed[head] || swapped(head))) {
                 continue;
             }
             for (int cluster = head; cluster != ABSENT; cluster = next[cluster]) {
-                placed[cluster] = true;
+                blockOfCluster[cluster] = blocks;
                 judged += cluster == INITIAL ? 0 : 1;
                 Violation reversal = append(writes[cluster], writes[cluster]);
                 reversal = reversal == null ? append(firstRead[cluster], lastRead[cluster]) : reversal;
@@ -162,7 +163,7 @@ final class ZoneCheck {
             blocks++;
         }
         for (int cluster = 1; cluster < size; cluster++) {
-            if (observed[cluster] && !placed[cluster]) {
+            if (observed[cluster] && blockOfCluster[cluster] == ABSENT) {
                 int first = cluster;
                 IntStream others = IntStream.iterate(next[first], each -> each != first, each -> next[each]);
                 return Violation.of(
@@ -209,7 +210,11 @@ final class ZoneCheck {
         for (int i = 0; i < count; i++) {
             forwardEnds[i] = firstEnds[forward[i]];
             if (i > 0 && forwardEnds[i] < lastStarts[forward[i - 1]]) {
-                return stale(forward[i - 1], forward[i]);
+                // Each of the two makes the other stale; the shorter proof is told.
+                boolean swap = forward[i - 1] != INITIAL
+                        && callWithin(forward[i - 1]) == ABSENT
+                        && callWithin(forward[i]) != ABSENT;
+                return swap ? stale(forward[i], forward[i - 1]) : stale(forward[i - 1], forward[i]);
             }
         }
         for (int block = 1; block < blocks; block++) {
@@ -239,11 +244,29 @@ final class ZoneCheck {
     }
 
     private Violation stale(int old, int newer) {
-        return Violation.of(
-                Violation.Type.STALE,
-                old == INITIAL ? ABSENT : earliest[old],
-                latest[newer],
-                earliest[newer],
-                latest[old]);
+        int first = old == INITIAL ? ABSENT : earliest[old];
+        int within = callWithin(old);
+        return within == ABSENT
+                ? Violation.of(Violation.Type.STALE, first, latest[newer], earliest[newer], latest[old])
+                : Violation.of(Violation.Type.STALE, first, within, within, latest[old]);
+    }
+
+    /** The first call of another block that lies within the zone of a block, and so proves as much as two; absent if none does. */
+    private int callWithin(int block) {
+        long from = block == INITIAL ? Long.MIN_VALUE : table.end(earliest[block]);
+        for (int call : calls) {
+            if (table.start(call) > from
+                    && table.end(call) < table.start(latest[block])
+                    && table.ok(call)
+                    && blockOf(call) != block
+                    && blockOf(call) != INITIAL) {
+                return call;
+            }
+        }
+        return ABSENT;
+    }
+
+    private int blockOf(int call) {
+        return blockOfCluster[clusters.get(table.value(call))];
     }
 }

@@ -7,12 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import muster.checker.history.HistoryProblem;
 
 /** Reads bytes one by one, counts lines with any line ending, and collects a token. Errors of the stream are unchecked. Not thread-safe. */
 final class ByteCursor {
     static final int END = -1;
     static final int LONGEST_TOKEN = 16 << 20;
+    static final Pattern WIDE_SPACE = Pattern.compile("[\\u00A0\\u2000-\\u200B\\u202F\\u205F\\u2060\\u3000\\uFEFF]");
 
     private final InputStream stream;
     private final byte[] buffer;
@@ -58,6 +60,42 @@ final class ByteCursor {
         return next;
     }
 
+    /**
+     * Consumes a space beyond ASCII if one is next, as text has them that was copied from a page or joined from files: a no-break space,
+     * also in Latin-1, a typographic space, or a byte order mark. The cursor must be at the start of a character.
+     */
+    boolean skipWideSpace() {
+        int first = peek();
+        if (first != 0xA0 && first != 0xC2 && first != 0xE2 && first != 0xE3 && first != 0xEF) {
+            return false;
+        }
+        int bytes = first == 0xA0 ? 1 : first == 0xC2 ? 2 : 3;
+        if (!available(bytes)
+                || (bytes > 1
+                        && !WIDE_SPACE
+                                .matcher(new String(buffer, at, bytes, StandardCharsets.UTF_8))
+                                .matches())) {
+            return false;
+        }
+        at += bytes;
+        afterReturn = false;
+        return true;
+    }
+
+    private boolean available(int bytes) {
+        try {
+            if (limit - at < bytes) {
+                System.arraycopy(buffer, at, buffer, 0, limit - at);
+                limit -= at;
+                at = 0;
+                limit += stream.readNBytes(buffer, limit, buffer.length - limit);
+            }
+            return limit - at >= bytes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private boolean fill() {
         try {
             at = 0;
@@ -84,6 +122,19 @@ final class ByteCursor {
             if (to < limit) {
                 return;
             }
+        }
+    }
+
+    /** As {@link #keepUntil}, with a table that also marks all bytes beyond ASCII; of those, only a space ends the token. */
+    void keepWord(boolean[] stops) {
+        keepUntil(stops);
+        while (peek() >= 0x80 && !skipWideSpace()) {
+            int first = take();
+            keep(first);
+            for (int more = Integer.numberOfLeadingZeros(~first << 24) - 1; more > 0 && peek() >> 6 == 2; more--) {
+                keep(take());
+            }
+            keepUntil(stops);
         }
     }
 
@@ -115,6 +166,13 @@ final class ByteCursor {
         } catch (CharacterCodingException e) {
             return new String(token, 0, length, StandardCharsets.ISO_8859_1);
         }
+    }
+
+    /** Returns a table for {@link #keepWord} that marks these characters. */
+    static boolean[] wordStops(String characters) {
+        boolean[] stops = stops(characters);
+        Arrays.fill(stops, 0x80, stops.length, true);
+        return stops;
     }
 
     /** Returns a table for {@link #keepUntil} that marks these characters. */

@@ -27,8 +27,9 @@ final class EdnParser {
     private static final int LONGEST_NUMBER = 100;
     private static final String SPACES = " \t\r\n\f,";
     private static final boolean[] SPACE = ByteCursor.stops(SPACES);
-    private static final boolean[] EDN_WORD_END = ByteCursor.stops(SPACES + "()[]{}\";");
-    private static final boolean[] JSON_WORD_END = ByteCursor.stops(SPACES + "()[]{}\";:");
+    private static final boolean[] EDN_WORD_END = ByteCursor.wordStops(SPACES + "()[]{}\";");
+    private static final boolean[] JSON_WORD_END = ByteCursor.wordStops(SPACES + "()[]{}\";:");
+    private static final boolean[] LINE_END = ByteCursor.stops("\r\n");
     private static final boolean[] STRING_END = ByteCursor.stops("\"\\\r\n");
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+(\\.\\d*)?([eE][+-]?\\d{1,4})?[NM]?");
 
@@ -43,6 +44,8 @@ final class EdnParser {
     private int depth;
     /** True between the {@code #} of a set and its brace. */
     private boolean atSet;
+    /** The comments and discarded values so far. */
+    private int comments;
 
     /**
      * @param cacheSize a power of two
@@ -66,12 +69,13 @@ final class EdnParser {
         while (true) {
             int next = in.peek();
             if (next == ';') {
+                comments++;
                 while (in.peek() != ByteCursor.END && in.peek() != '\n' && in.peek() != '\r') {
                     in.take();
                 }
             } else if (next != ByteCursor.END && (SPACE[next] || (json && next == ':'))) {
                 in.take();
-            } else {
+            } else if (next < 0x80 || !in.skipWideSpace()) {
                 return next;
             }
         }
@@ -90,12 +94,13 @@ final class EdnParser {
                 atSet = true;
             } else if (second == '_') {
                 in.take();
+                comments++;
                 value();
             } else if (second == '#' || second == '\'') {
                 in.take();
             } else {
                 in.length = 0;
-                in.keepUntil(EDN_WORD_END);
+                in.keepWord(EDN_WORD_END);
             }
         }
         return '#';
@@ -106,19 +111,23 @@ final class EdnParser {
      *
      * @param field receives each entry of such a map
      * @param end is called after each map with its first line
+     * @return the number of comments between the maps
      */
-    void maps(BiConsumer<@Nullable Object, @Nullable Object> field, IntConsumer end) {
+    int maps(BiConsumer<@Nullable Object, @Nullable Object> field, IntConsumer end) {
         int closer = ByteCursor.END;
         int openedAt = 0;
+        int between = 0;
         while (true) {
+            comments = 0;
             int next = skipToValue();
+            between += comments;
             int line = in.line();
             if (next == '{') {
                 entries(field);
                 end.accept(line);
             } else if (next == closer) {
                 if (in.take() == ByteCursor.END) {
-                    return;
+                    return between;
                 }
                 closer = ByteCursor.END;
             } else if (next == ByteCursor.END) {
@@ -127,7 +136,9 @@ final class EdnParser {
                 closer = in.take() == '[' ? ']' : ')';
                 openedAt = line;
             } else {
-                throw unexpected("an operation in braces");
+                in.length = 0;
+                in.keepUntil(LINE_END);
+                throw HistoryProblem.STRAY_TEXT.at(line, quote(in.text()));
             }
         }
     }
@@ -256,7 +267,7 @@ final class EdnParser {
             in.keep(in.take());
             in.keep(in.take());
         }
-        in.keepUntil(json ? JSON_WORD_END : EDN_WORD_END);
+        in.keepWord(json ? JSON_WORD_END : EDN_WORD_END);
         byte[] token = in.token;
         int first = token[0] == '-' && in.length > 1 ? 1 : 0;
         long number = 0;
@@ -315,8 +326,8 @@ final class EdnParser {
         }
         in.length = 0;
         in.keep(in.take());
-        if (!EDN_WORD_END[in.token[0] & 0xFF]) {
-            in.keepUntil(EDN_WORD_END);
+        if (in.token[0] < 0 || !EDN_WORD_END[in.token[0]]) {
+            in.keepWord(EDN_WORD_END);
         }
         return HistoryProblem.SYNTAX.at(line, expected, quote(in.text()));
     }

@@ -29,6 +29,10 @@ public final class HistoryParser {
 
     private static final Pattern FIRST_MAP =
             Pattern.compile("(?:[\\s,\\[(]++|;[^\\r\\n]*+|#[\\w.:/-]*+){0,1000}+\\{\\s*+(\"[^\"]*+\"\\s*+:)?");
+    /** An event after a title, or after other text that is none. */
+    private static final Pattern LATER_MAP = Pattern.compile(
+            "(?m)^[\\h\\[(]*+(?:#[\\w.:/-]*+)?\\{\\s*+(?:(\")|:)(?:process|type|f|key|value|index|time)\\b");
+
     private static final Pattern MUSTER_LINE = Pattern.compile("\\{\"(?:send|done|late|found)\":\\d");
 
     private final InputStream stream;
@@ -57,7 +61,14 @@ public final class HistoryParser {
         }
         plain = !compressed && wide == null;
         stream = in;
-        head = peek(in, HEAD_BYTES);
+        head = withPlainSpaces(peek(in, HEAD_BYTES));
+    }
+
+    private static String withPlainSpaces(String bytes) {
+        String text = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return text.equals(bytes)
+                ? bytes
+                : ByteCursor.WIDE_SPACE.matcher(text.replace('\uFFFD', ' ')).replaceAll(" ");
     }
 
     private static @Nullable Charset utf16(String start) {
@@ -101,6 +112,10 @@ public final class HistoryParser {
                     ? HistoryFormat.PORCUPINE
                     : HistoryFormat.JEPSEN_TEXT;
         }
+        Matcher later = LATER_MAP.matcher(head);
+        if (later.find()) {
+            return later.group(1) == null ? HistoryFormat.JEPSEN_EDN : HistoryFormat.JEPSEN_JSON;
+        }
         throw head.replaceAll(";.*|[\\s,\\[\\]()]", "").isEmpty()
                 ? HistoryProblem.NO_OPERATIONS.at(0)
                 : HistoryProblem.UNKNOWN_FORMAT.at(1);
@@ -129,9 +144,8 @@ public final class HistoryParser {
     }
 
     private static RecordedHistory maps(ByteCursor in, HistoryFormat format) {
-        JepsenEvents events = new JepsenEvents(format);
-        new EdnParser(in, format == HistoryFormat.JEPSEN_JSON, 1024).maps(events::field, events::endOfMap);
-        return events.finish();
+        EdnParser parser = new EdnParser(in, format == HistoryFormat.JEPSEN_JSON, 1024);
+        return JepsenEvents.read(format, events -> parser.maps(events.fields()::put, events::add));
     }
 
     /**

@@ -1,96 +1,154 @@
 package muster.checker.read;
 
-import java.util.Arrays;
+import static muster.checker.read.EventFields.FINAL;
+import static muster.checker.read.EventFields.FUNCTION;
+import static muster.checker.read.EventFields.KEY;
+import static muster.checker.read.EventFields.PROCESS;
+import static muster.checker.read.EventFields.TYPE;
+import static muster.checker.read.EventFields.VALUE;
+import static muster.checker.read.EventFields.name;
+
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import muster.checker.history.CallStatus;
 import muster.checker.history.CallType;
-import muster.checker.history.EdnName;
+import muster.checker.history.EventCounts;
+import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryFormat;
 import muster.checker.history.HistoryProblem;
 import muster.checker.history.RecordedHistory;
 import muster.checker.history.ValueTable;
 import org.jspecify.annotations.Nullable;
 
-/** Joins Jepsen's invocations with their completions, in the order of the file, and leaves out the nemesis. Not thread-safe. */
+/**
+ * Joins Jepsen's invocations with their completions, in the order of the file. Each event is part of an operation, or belongs to the
+ * nemesis, or is refused. Reading goes on after a refused event, so that the error can count them all. Not thread-safe.
+ */
 final class JepsenEvents {
-    private static final List<String> FIELDS = List.of("process", "type", "f", "key", "value");
-    private static final int PROCESS = 0;
-    private static final int TYPE = 1;
-    private static final int FUNCTION = 2;
-    private static final int KEY = 3;
-    private static final int VALUE = 4;
     private static final Set<String> ELLE_FUNCTIONS = Set.of("r", "w", "append");
+
+    /** An error with the number of its event. */
+    private record RefusedEvent(HistoryException error, int event) {}
 
     private final RecordedHistory history;
     private final ValueTable values;
+    private final EventFields fields;
     private final Map<Integer, Integer> open = new HashMap<>();
     private final Map<String, Optional<CallType>> functions = new HashMap<>();
-    private final @Nullable Object[] fields = new Object[FIELDS.size()];
-    private int present;
-    private boolean nemesis;
-    private @Nullable String repeated;
+    /** Invocations without the value that they write. Each is refused, unless its completion has the value. */
+    private final Map<Integer, RefusedEvent> awaitingValue = new LinkedHashMap<>();
+
+    private @Nullable RefusedEvent firstRefused;
+    private int refused;
+    private int events;
+    private int lastLine;
     /** The first line with a transaction in Elle's notation; 0 if there is none. Later lines tell its kind. */
     private int transactionLine;
 
-    JepsenEvents(HistoryFormat format) {
+    private JepsenEvents(HistoryFormat format) {
         history = new RecordedHistory(format);
         values = history.values();
-    }
-
-    /** Takes one entry of the map of an event. */
-    void field(@Nullable Object key, @Nullable Object value) {
-        int field = FIELDS.indexOf(name(key));
-        if (field >= 0) {
-            repeated = (present & (1 << field)) == 0 ? repeated : name(key);
-            present |= 1 << field;
-            fields[field] = value;
-        }
-    }
-
-    /** Adds the event whose entries were taken. */
-    void endOfMap(int line) {
-        if (repeated != null) {
-            throw HistoryProblem.FIELD_REPEATED.at(line, ":" + repeated);
-        }
-        add(fields[PROCESS], fields[TYPE], fields[FUNCTION], fields[KEY], fields[VALUE], line, false);
-        Arrays.fill(fields, null);
-        present = 0;
+        fields = new EventFields(format == HistoryFormat.JEPSEN_JSON);
     }
 
     /**
-     * Adds an event.
+     * Reads a history.
      *
+     * @param reader adds all events, and returns the number of lines that are none
+     * @throws HistoryException for the first event that is refused
+     */
+    static RecordedHistory read(HistoryFormat format, ToIntFunction<JepsenEvents> reader) {
+        JepsenEvents all = new JepsenEvents(format);
+        try {
+            all.history.skipLines(reader.applyAsInt(all));
+        } catch (HistoryException e) {
+            if (e.problem() == HistoryProblem.TRANSACTIONAL) {
+                throw e;
+            }
+            // The rest of the file cannot be told apart, so there are no counts.
+            throw all.placed(all.firstRefused == null ? new RefusedEvent(e, all.events + 1) : all.firstRefused);
+        }
+        return all.finish();
+    }
+
+    /** The fields of the next event, to be filled before {@link #add}. */
+    EventFields fields() {
+        return fields;
+    }
+
+    /** Adds the event whose fields were filled. */
+    void add(int line) {
+        add(line, false);
+    }
+
+    /**
      * @param mismatch true if the failure of a compare-and-set means that it saw another value
      */
-    void add(
-            @Nullable Object process,
-            @Nullable Object type,
-            @Nullable Object function,
-            @Nullable Object key,
-            @Nullable Object value,
-            int line,
-            boolean mismatch) {
-        if (name(process).equals("nemesis") || transactional(value, line)) {
-            nemesis = true;
-            return;
+    void add(int line, boolean mismatch) {
+        events++;
+        if (line == lastLine) {
+            history.shareLines();
         }
-        require(type, TYPE, line);
-        require(process, PROCESS, line);
-        require(function, FUNCTION, line);
-        CallType call = functions.computeIfAbsent(name(function), CallType::of).orElse(null);
-        if (call == null) {
-            if (process instanceof Long || name(process).matches("\\d+")) {
-                throw HistoryProblem.UNKNOWN_FUNCTION.at(line, EdnParser.quote(function));
+        lastLine = line;
+        if (isNemesis()) {
+            history.skipNemesis();
+        } else if (!transactional(fields.get(VALUE), line)) {
+            try {
+                addClientEvent(line, mismatch);
+            } catch (HistoryException e) {
+                if (e.problem() == HistoryProblem.TOO_MANY) {
+                    throw e;
+                }
+                refuse(new RefusedEvent(e, events));
             }
-            nemesis = true;
-            return;
         }
-        int client = values.code(process);
+        fields.clear();
+    }
+
+    /** Refuses a line that could not be split into fields. */
+    void refuse(HistoryException error) {
+        refuse(new RefusedEvent(error, ++events));
+        fields.clear();
+    }
+
+    private void refuse(RefusedEvent event) {
+        refused++;
+        firstRefused = firstRefused == null || event.event() < firstRefused.event() ? event : firstRefused;
+    }
+
+    /** A nemesis is called so; or it has another name, and only informs of what no model knows, without having invoked it. */
+    boolean isNemesis() {
+        Object process = fields.get(PROCESS);
+        String name = name(process);
+        return name.equalsIgnoreCase("nemesis")
+                || (!name.isEmpty()
+                        && name(fields.get(TYPE)).equalsIgnoreCase("info")
+                        && !name.matches("\\d+")
+                        && fields.get(FUNCTION) != null
+                        && call(fields.get(FUNCTION)).isEmpty()
+                        && !open.containsKey(values.code(process)));
+    }
+
+    private Optional<CallType> call(@Nullable Object function) {
+        return functions.computeIfAbsent(name(function), CallType::of);
+    }
+
+    private void addClientEvent(int line, boolean mismatch) {
+        fields.requireDistinct(line);
+        Object type = fields.require(TYPE, line);
+        int client = values.code(fields.require(PROCESS, line));
+        Object function = fields.require(FUNCTION, line);
+        CallType call = call(function).orElse(null);
+        if (call == null) {
+            throw HistoryProblem.UNKNOWN_FUNCTION.at(line, EdnParser.quote(function));
+        }
+        fields.noteUnread(line);
         CallStatus status = switch (name(type).toLowerCase(Locale.ROOT)) {
             case "invoke" -> null;
             case "ok" -> CallStatus.OK;
@@ -98,14 +156,37 @@ final class JepsenEvents {
             case "info" -> CallStatus.UNKNOWN;
             default -> throw HistoryProblem.UNKNOWN_TYPE.at(line, EdnParser.quote(type));
         };
-        if (status == null) {
-            Integer earlier =
-                    open.put(client, history.invoke(client, call, values.code(key), values.code(value), line));
-            if (earlier != null) {
-                throw HistoryProblem.STILL_OPEN.at(line, values.text(client), history.line(earlier));
-            }
-            return;
+        int operation = status == null ? invoke(client, call, line) : complete(client, call, status, line);
+        if (call == CallType.READ
+                && (name(fields.get(FINAL)).equals("true") || name(function).equalsIgnoreCase("final-read"))) {
+            history.markFinal(operation);
         }
+    }
+
+    private int invoke(int client, CallType call, int line) {
+        int operation =
+                history.invoke(client, call, values.code(fields.get(KEY)), values.code(fields.get(VALUE)), line);
+        Integer earlier = open.put(client, operation);
+        if (earlier != null) {
+            throw HistoryProblem.STILL_OPEN.at(line, values.text(client), history.place(earlier));
+        }
+        if (!fields.has(VALUE)) {
+            history.markWithoutValue(operation);
+            switch (call) {
+                case READ, DELETE, ACQUIRE, RELEASE -> {}
+                case COMPARE_AND_SET, APPEND, ADD, TRANSFER -> throw fields.missing(VALUE, line);
+                case WRITE, MULTI_KEY -> {
+                    if (fields.hasUnread()) {
+                        throw fields.missing(VALUE, line);
+                    }
+                    awaitingValue.put(operation, new RefusedEvent(fields.missing(VALUE, line), events));
+                }
+            }
+        }
+        return operation;
+    }
+
+    private int complete(int client, CallType call, CallStatus status, int line) {
         Integer operation = open.remove(client);
         if (operation == null) {
             throw HistoryProblem.NOT_INVOKED.at(line, values.text(client));
@@ -116,22 +197,25 @@ final class JepsenEvents {
                     values.text(client),
                     call.id(),
                     history.type(operation).id(),
-                    history.line(operation));
+                    history.place(operation));
         }
+        Object key = fields.get(KEY);
         if (key != null && values.code(key) != history.key(operation)) {
             throw HistoryProblem.OTHER_ARGUMENT.at(
                     line,
                     "the key " + EdnParser.quote(key),
-                    history.line(operation),
+                    history.place(operation),
                     values.text(history.key(operation)));
         }
-        history.complete(operation, status, status == CallStatus.OK ? values.code(value) : ValueTable.NIL, line);
-    }
-
-    private static void require(@Nullable Object value, int field, int line) {
-        if (value == null) {
-            throw HistoryProblem.FIELD_MISSING.at(line, FIELDS.get(field));
+        boolean ok = status == CallStatus.OK;
+        if (ok && !fields.has(VALUE) && (call == CallType.READ || call == CallType.MULTI_KEY)) {
+            throw fields.missing(VALUE, line);
         }
+        if (ok && fields.get(VALUE) != null && !awaitingValue.isEmpty()) {
+            awaitingValue.remove(operation);
+        }
+        history.complete(operation, status, ok ? values.code(fields.get(VALUE)) : ValueTable.NIL, line);
+        return operation;
     }
 
     /** True from the first transaction on. Refuses the history as soon as a write shows which workload it is. */
@@ -153,20 +237,27 @@ final class JepsenEvents {
         return transactionLine != 0;
     }
 
-    /** Returns the history after its last event. */
-    RecordedHistory finish() {
+    private RecordedHistory finish() {
         if (transactionLine != 0) {
             throw HistoryProblem.TRANSACTIONAL.at(transactionLine, "rw-register or long-fork");
         }
-        if (nemesis && history.size() == 0) {
+        awaitingValue.values().forEach(this::refuse);
+        if (firstRefused != null) {
+            EventCounts read = history.counts();
+            throw placed(firstRefused)
+                    .among(new EventCounts(events - read.nemesis() - refused, read.nemesis(), refused, read.other()));
+        }
+        if (history.counts().nemesis() > 0 && history.size() == 0) {
             history.note("The file has only events of the nemesis.");
+        }
+        String unread = fields.unreadNote();
+        if (unread != null) {
+            history.note(unread);
         }
         return history;
     }
 
-    private static String name(@Nullable Object value) {
-        return value instanceof EdnName name
-                ? name.name()
-                : value instanceof String string ? (string.startsWith(":") ? string.substring(1) : string) : "";
+    private HistoryException placed(RefusedEvent event) {
+        return history.sharedLines() ? event.error().inEvent(event.event()) : event.error();
     }
 }

@@ -4,36 +4,50 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.checker.history.EdnName;
+import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryFormat;
 import muster.checker.history.HistoryProblem;
 import muster.checker.history.RecordedHistory;
 
 /** Reads events in columns: process, type, function, value, and perhaps an error. In a log, they follow the name of the logger. */
 final class JepsenLog {
-    /** Group 1 is the logger's prefix, if there is one. */
+    /** Group 1 is the logger's prefix, if there is one. A process with a name needs a known type, or any keywords would be an event. */
     static final Pattern EVENT = Pattern.compile(
-            "(?m)^(?:([^\\r\\n]{0,200}?jepsen\\.(?:util|print):?(?:\\h+-)?)|\\h*\\d+(?=\\h+:?\\w+\\h+:\\w+\\h+:))?"
-                    + "\\h*+(\\d{1,18}|:?nemesis)\\h+:(\\w+)\\h+(:\\S+)");
+            "(?m)^(?:([^\\r\\n]{0,200}?jepsen\\.(?:util|print):?(?:\\h+-)?)|\\h*\\d+(?=\\h+[\\w:\".-]+\\h+:\\w+\\h+:))?"
+                    + "\\h*+(\\d{1,18}|:?nemesis|(?!:type\\h)[:\"]?[A-Za-z][\\w.-]*+\"?(?=\\h+:(?:invoke|ok|fail|info)\\h))"
+                    + "\\h+:(\\w+)\\h+(:[^\\h\\v]+)");
 
     /** The prefix of Jepsen's logs of 2015, as Porcupine has them. */
     static final Pattern PORCUPINE_PREFIX = Pattern.compile("\\h*INFO\\h+jepsen\\.util\\h+-");
 
     private static final Pattern LOG_LINE = Pattern.compile("\\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\\b");
-    private static final Pattern TYPE = Pattern.compile("\\h:(?:invoke|ok|fail|info)\\h+:");
+    /** A type and a function in columns; or a process and a type at the start of a message, with or without the rest. */
+    private static final Pattern LIKE_EVENT = Pattern.compile("(?<!:type|\\h)\\h++:(?:invoke|ok|fail|info)\\h+:"
+            + "|(?:^|jepsen\\.[\\w.-]++:?(?:\\h+-)?)\\h*+\\d++\\h++(?i::?(?:invoke|ok|fail|info)\\b)"
+            + "|jepsen\\.(?:util|print):?(?:\\h+-)?\\h++(?:\\d++\\h*+(?::|$)|\\{.*:type\\h)");
+
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
     private static final boolean[] LINE_END = ByteCursor.stops("\r\n");
 
     private JepsenLog() {}
 
-    /** Reads all lines. A log has other messages too; but a line that looks like an event and is none is an error, never skipped. */
+    /** Reads all lines. A log has other messages too; but a line that looks like an event and is none is refused, never skipped. */
     static RecordedHistory read(ByteCursor in, HistoryFormat format) {
-        JepsenEvents events = new JepsenEvents(format);
+        return JepsenEvents.read(format, events -> addAll(in, events, format));
+    }
+
+    /** Returns the number of lines that are neither events nor blank. */
+    private static int addAll(ByteCursor in, JepsenEvents events, HistoryFormat format) {
         Matcher event = EVENT.matcher("");
         boolean log = false;
         String prefix = null;
+        int others = 0;
         while (in.peek() != ByteCursor.END) {
             int number = in.line();
             in.length = 0;
+            if (in.skipWideSpace()) {
+                continue;
+            }
             in.keepUntil(LINE_END);
             in.take();
             String line = withoutColors(in.text());
@@ -44,19 +58,27 @@ final class JepsenLog {
                 prefix = line.substring(0, event.start(2));
                 log |= event.group(1) != null;
                 add(events, event, line, number, format);
-            } else if (!line.isBlank()
-                    && !line.stripLeading().startsWith(";")
-                    && !line.stripLeading().startsWith("#")) {
-                log |= LOG_LINE.matcher(line).find();
-                if (!log || (TYPE.matcher(line).find() && !line.contains("{") && !line.contains(":type"))) {
-                    throw HistoryProblem.SYNTAX.at(
+            } else if (!line.isBlank()) {
+                boolean comment = line.stripLeading().startsWith(";")
+                        || line.stripLeading().startsWith("#");
+                log |= !comment && LOG_LINE.matcher(line).find();
+                if (comment || (log && !looksLikeEvent(line))) {
+                    others++;
+                } else {
+                    events.refuse(HistoryProblem.SYNTAX.at(
                             number,
                             "process, :type, :function and value",
-                            EdnParser.quote(line.strip().replace('\t', ' ')));
+                            EdnParser.quote(line.strip().replace('\t', ' '))));
                 }
             }
         }
-        return events.finish();
+        return others;
+    }
+
+    /** Jepsen's analysis quotes operations as maps, so what stands in braces is no event. */
+    private static boolean looksLikeEvent(String line) {
+        Matcher like = LIKE_EVENT.matcher(line);
+        return like.find() && line.lastIndexOf('{', like.start()) <= line.lastIndexOf('}', like.start());
     }
 
     /** A log that was copied from a terminal has its escape sequences. */
@@ -80,14 +102,12 @@ final class JepsenLog {
         if (!nil && !isNumber(line, value + 1, line.length())) {
             return false;
         }
-        events.add(
-                Long.parseLong(line, from, type, 10),
-                new EdnName(line.substring(type + 2, function), true),
-                new EdnName(line.substring(function + 2, value), true),
-                null,
-                nil ? null : (Object) Long.parseLong(line, value + 1, line.length(), 10),
-                number,
-                false);
+        EventFields fields = events.fields();
+        fields.set(EventFields.PROCESS, Long.parseLong(line, from, type, 10));
+        fields.set(EventFields.TYPE, line.substring(type + 2, function));
+        fields.set(EventFields.FUNCTION, new EdnName(line.substring(function + 2, value), true));
+        fields.set(EventFields.VALUE, nil ? null : (Object) Long.parseLong(line, value + 1, line.length(), 10));
+        events.add(number);
         return true;
     }
 
@@ -101,25 +121,27 @@ final class JepsenLog {
     }
 
     private static void add(JepsenEvents events, Matcher event, String line, int number, HistoryFormat format) {
-        if (event.group(2).endsWith("nemesis")) {
-            events.add("nemesis", null, null, null, null, number, false);
-            return;
+        EventFields fields = events.fields();
+        String process = event.group(2).replace("\"", "").replace(":", "");
+        fields.set(
+                EventFields.PROCESS, isNumber(process, 0, process.length()) ? (Object) Long.valueOf(process) : process);
+        fields.set(EventFields.TYPE, event.group(3));
+        fields.set(EventFields.FUNCTION, new EdnName(event.group(4).substring(1), true));
+        boolean mismatch = false;
+        // The nemesis prints any object as its value.
+        if (!events.isNemesis() && !line.substring(event.end()).isBlank()) {
+            ByteCursor rest = new ByteCursor(line.substring(event.end()), number);
+            try {
+                fields.set(EventFields.VALUE, EdnParser.first(rest, false));
+            } catch (HistoryException e) {
+                events.refuse(e);
+                return;
+            }
+            // A compare-and-set that failed with an error, or without its values, never reached the comparison.
+            mismatch = format == HistoryFormat.PORCUPINE
+                    && fields.get(EventFields.VALUE) instanceof List
+                    && rest.peek() == ByteCursor.END;
         }
-        String type = event.group(3);
-        ByteCursor rest = new ByteCursor(line.substring(event.end()), number);
-        if (line.substring(event.end()).isBlank() && type.equals("ok")) {
-            throw HistoryProblem.FIELD_MISSING.at(number, "value");
-        }
-        Object value = EdnParser.first(rest, false);
-        // A compare-and-set that failed with an error, or without its values, never reached the comparison.
-        boolean mismatch = format == HistoryFormat.PORCUPINE && value instanceof List && rest.peek() == ByteCursor.END;
-        events.add(
-                Long.valueOf(event.group(2)),
-                type,
-                new EdnName(event.group(4).substring(1), true),
-                null,
-                value,
-                number,
-                mismatch);
+        events.add(number, mismatch);
     }
 }

@@ -39,7 +39,7 @@ public final class Linearizability {
             open.add(new SearchPortfolio(schedule, budget));
         }
         List<SearchPortfolio> undecided = new ArrayList<>();
-        while (!open.isEmpty()) {
+        for (int round = 1; !open.isEmpty(); round++) {
             List<SearchPortfolio> again = new ArrayList<>();
             for (SearchPortfolio search : open) {
                 Ending ending = search.nextRound();
@@ -51,7 +51,7 @@ public final class Linearizability {
                     (ending == Ending.GAVE_UP ? again : undecided).add(search);
                 }
             }
-            if (!again.isEmpty() && budget.expired()) {
+            if (!again.isEmpty() && (budget.expired() || round >= budget.rounds())) {
                 again.addAll(undecided);
                 return undecided(CheckerResult.Limit.TIME, again, calls);
             }

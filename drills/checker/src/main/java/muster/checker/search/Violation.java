@@ -49,7 +49,11 @@ public record Violation(Type type, List<Integer> calls) {
         /** A read with the right total, or absent; a read with another total. */
         WRONG_TOTAL,
         /** A read with a negative balance. */
-        NEGATIVE_BALANCE
+        NEGATIVE_BALANCE,
+        /** A read that returned nil, for all balances or for one. */
+        NIL_BALANCE,
+        /** The first read, or absent if the accounts were given; a read with an account that the bank does not have. */
+        UNKNOWN_ACCOUNT
     }
 
     /** Returns a violation with the calls in the roles that the type lists. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import muster.checker.history.CallTable;
+import muster.checker.history.EventCounts;
+import muster.checker.model.HistoryEvidence;
 import muster.checker.model.HistoryWording;
 import muster.checker.model.ModelledHistory;
 import muster.checker.search.CheckerResult;
@@ -15,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdict on one history.
  *
- * @param verdict holds, broken or undecided
+ * @param verdict holds, broken or undecided; it holds only with evidence
  * @param sentence what was found
  * @param initial the state before the first operation
  * @param operations the number of invocations of clients
  * @param unknown how many of them may or may not have taken effect
+ * @param events what became of each line of the file
+ * @param evidence how many operations have a result that could have broken the history; null if it is broken, or the search did not end
+ * @param untestedKeys how many keys have no such result; null in the same cases
  * @param violation the kind of the violation, such as "stale"; null unless broken
  * @param witness the operations that show the violation, or the one at which an undecided search stood, in the order of the file
- * @param progress how far the search came; null unless it was undecided
+ * @param progress how far the search came; null unless its budget ended
  * @param notes what was assumed or left out
  */
 public record HistoryVerdict(
@@ -33,10 +38,15 @@ public record HistoryVerdict(
         String initial,
         int operations,
         int unknown,
+        EventCounts events,
+        @Nullable Integer evidence,
+        @Nullable Integer untestedKeys,
         @Nullable String violation,
         List<ShownOperation> witness,
         @Nullable SearchProgress progress,
         List<String> notes) {
+    private static final int NAMED_KEYS = 5;
+
     public HistoryVerdict {
         witness = List.copyOf(witness);
         notes = List.copyOf(notes);
@@ -61,16 +71,28 @@ public record HistoryVerdict(
         String kind = null;
         List<Integer> witness = List.of();
         SearchProgress progress = null;
+        Integer results = null;
+        Integer untested = null;
         CallTable calls = history.calls();
         switch (result) {
             case CheckerResult.Holds holds -> {
-                sentence = "%s%s %s linearizable."
-                        .formatted(
-                                count(calls.size(), "operation"),
-                                history.keyed() ? " on " + count(holds.partitions(), "key") : "",
-                                calls.size() == 1 ? "is" : "are");
-                if (holds.calls() == 0) {
-                    notes.add("No operation succeeded, so this history tests nothing.");
+                HistoryEvidence evidence = new HistoryEvidence(history);
+                List<String> keys = evidence.untestedKeys();
+                String lack = evidence.lack();
+                results = evidence.results();
+                untested = keys.size();
+                if (lack != null) {
+                    verdict = "undecided";
+                    sentence = "Nothing in this history could have shown a violation: %s.".formatted(lack);
+                } else {
+                    sentence = "%s%s %s linearizable."
+                            .formatted(
+                                    count(calls.size(), "operation"),
+                                    history.keyed() ? " on " + count(holds.partitions(), "key") : "",
+                                    calls.size() == 1 ? "is" : "are");
+                    if (!keys.isEmpty()) {
+                        notes.add(untestedNote(keys));
+                    }
                 }
             }
             case CheckerResult.Broken(Violation violation) -> {
@@ -78,7 +100,7 @@ public record HistoryVerdict(
                 sentence = wording.sentence(violation);
                 kind = violation.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
                 witness = violation.witness();
-                notes.addAll(history.hints(violation));
+                notes.addAll(history.hints(violation, budget));
             }
             case CheckerResult.Undecided open -> {
                 verdict = "undecided";
@@ -105,6 +127,9 @@ public record HistoryVerdict(
                 (int) IntStream.range(0, calls.size())
                         .filter(call -> calls.possible(call) && !calls.ok(call))
                         .count(),
+                history.recorded().counts(),
+                results,
+                untested,
                 kind,
                 witness.stream()
                         .sorted()
@@ -112,6 +137,14 @@ public record HistoryVerdict(
                         .toList(),
                 progress,
                 notes);
+    }
+
+    private static String untestedNote(List<String> keys) {
+        return "Not tested, because no result could have shown a violation there: %s %s%s."
+                .formatted(
+                        keys.size() == 1 ? "key" : "keys",
+                        String.join(", ", keys.subList(0, Math.min(NAMED_KEYS, keys.size()))),
+                        keys.size() > NAMED_KEYS ? " and " + grouped(keys.size() - NAMED_KEYS) + " more" : "");
     }
 
     private static String count(long number, String noun) {

@@ -26,7 +26,7 @@ import muster.checker.search.Violation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares each model with {@link BruteForce} on small random histories, and checks that a shrunk witness is a proof. A difference is an
+ * Compares each model with {@link BruteForce} on small random histories, and checks that a witness is the earliest and a proof. A difference is an
  * {@link AssertionError} with its seed. {@code cli/bench/checker-proof.sh} runs this with a million of each.
  */
 final class RandomHistories {
@@ -67,14 +67,38 @@ final class RandomHistories {
                     throw new AssertionError(
                             "%s, seed %d: %s proves nothing in %s".formatted(workload, seed, violation, ops));
                 }
-                if (seed % 8 == 0
-                        && !new HistoryWording(history).sentence(violation).contains("line ")) {
+                if (seed % 4 == 1
+                        && !workload.equals("bank-unknown-start")
+                        && !earliest(workload, model, ops, violation)) {
+                    throw new AssertionError(
+                            "%s, seed %d: %s is not the earliest in %s".formatted(workload, seed, violation, ops));
+                }
+                if (!new HistoryWording(history).sentence(violation).contains("line ")) {
                     throw new AssertionError("%s, seed %d: the sentence names no line".formatted(workload, seed));
                 }
             }
             holding += expected ? 1 : 0;
         }
         return holding;
+    }
+
+    /** True if the history held until the last read of the witness ended and its last update began, unless that update came too late. */
+    private static boolean earliest(String workload, String model, List<Op> ops, Violation violation) {
+        List<Integer> calls = violation.witness();
+        int end = (violation.type() == Violation.Type.REVERSED ? calls.subList(0, 1) : calls)
+                .stream()
+                        .map(ops::get)
+                        .mapToInt(op -> op.function().equals("read") ? op.end() : op.start())
+                        .max()
+                        .orElseThrow();
+        return linearizable(
+                workload,
+                model,
+                ops.stream()
+                        .map(op -> op.end() < end || op.outcome().equals("fail")
+                                ? op
+                                : op.with(null, op.outcome().equals("mismatch") ? "fail" : "info"))
+                        .toList());
     }
 
     private static List<Op> weakened(List<Op> ops, Violation violation) {

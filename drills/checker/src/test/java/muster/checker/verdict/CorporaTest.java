@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +69,9 @@ class CorporaTest {
                     .hasMessageContaining(sample.model().split(" ", -1)[0]);
             return;
         }
-        String expected = sample.holds() ? "holds" : "broken";
+        // Knossos calls a history valid in which nothing succeeded.
+        boolean succeeded = new String(bytes, StandardCharsets.ISO_8859_1).contains(":ok");
+        String expected = !sample.holds() ? "broken" : succeeded ? "holds" : "undecided";
         HistoryVerdict verdict = Histories.check(bytes, ModelOptions.RECOGNIZED);
         assertThat(verdict.verdict())
                 .as("%s: %s", sample.file(), verdict.sentence())

@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import muster.checker.history.EventCounts;
 import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryProblem;
 import muster.checker.model.ModelOptions;
@@ -28,7 +29,7 @@ class HistoryReadingTest {
     private static void assertStale(HistoryVerdict verdict, String format) {
         assertThat(verdict.format()).isEqualTo(format);
         assertThat(verdict.violation()).isEqualTo("stale");
-        assertThat(verdict.witness()).extracting(ShownOperation::lines).containsExactly("1-2", "3-4", "5-6");
+        assertThat(verdict.witness()).extracting(ShownOperation::places).containsExactly("1-2", "3-4", "5-6");
     }
 
     private static void assertRefused(String text, HistoryProblem problem, int line) {
@@ -95,9 +96,9 @@ class HistoryReadingTest {
     void failedCas_sawAnotherValueOnlyInPorcupinesLogs() {
         String text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n";
         String log = text.replaceAll("(?m)^0", "INFO  jepsen.util - 0");
-        assertThat(check(text).verdict()).isEqualTo("holds");
+        assertThat(check(text).violation()).isNull();
         assertThat(check(log).witness()).extracting(ShownOperation::outcome).containsExactly("ok", "mismatch");
-        assertThat(check(log.stripTrailing() + "\t:no-leader").verdict()).isEqualTo("holds");
+        assertThat(check(log.stripTrailing() + "\t:no-leader").violation()).isNull();
     }
 
     @Test
@@ -119,7 +120,7 @@ class HistoryReadingTest {
         assertRefused(good + "{:process 0, :type :inv", HistoryProblem.NOT_CLOSED, 3);
         assertRefused(good + "{:process 0, :type :invoke\n" + good, HistoryProblem.NOT_CLOSED, 3);
         assertRefused("[" + good, HistoryProblem.NOT_CLOSED, 1);
-        assertRefused(good + "oops", HistoryProblem.SYNTAX, 3);
+        assertRefused(good + "oops", HistoryProblem.STRAY_TEXT, 3);
         assertRefused(TEXT + "0\t:ok\n", HistoryProblem.SYNTAX, 7);
         assertRefused(good + edn("0 invoke write " + "[".repeat(100_000)), HistoryProblem.TOO_DEEP, 3);
         assertRefused(good + edn("0 invoke write " + "#_".repeat(100_000)), HistoryProblem.TOO_DEEP, 3);
@@ -135,6 +136,107 @@ class HistoryReadingTest {
         assertRefused(good + sequential("acquire nil"), HistoryProblem.FUNCTION_NOT_IN_MODEL, 3);
         assertRefused(good + sequential("cas 1"), HistoryProblem.WRONG_VALUE, 3);
         assertRefused(sequential("add 1", "read 1", "read [1]"), HistoryProblem.WRONG_VALUE, 6);
+    }
+
+    @Test
+    void absentValue_isNotNil() {
+        assertRefused(JSON.replace("value", "val"), HistoryProblem.FIELD_MISNAMED, 1);
+        assertThatThrownBy(() -> check(JSON.replace("value", "val")))
+                .hasMessageContaining("no \"value\", but has \"val\"");
+        assertRefused(STALE.replace(":read, :value 1", ":read"), HistoryProblem.FIELD_MISSING, 6);
+        assertRefused(STALE.replace(", :value 2", ""), HistoryProblem.FIELD_MISSING, 3);
+        assertRefused(TEXT.replace("\t2", ""), HistoryProblem.FIELD_MISSING, 3);
+        assertStale(check(STALE.replace(", :value nil", "")), "jepsen-edn");
+        assertStale(check(STALE.replaceFirst(", :value 2", "")), "jepsen-edn");
+    }
+
+    @Test
+    void key_isOnEveryOperationOrOnNone() {
+        String keyed = STALE.replace("}", ", :key 1}");
+        assertRefused(keyed + sequential("read 2"), HistoryProblem.KEY_MISSING, 7);
+        assertRefused(keyed.replace(":key", ":k"), HistoryProblem.FIELD_MISNAMED, 1);
+        assertThat(check(keyed.replace(":key", ":shard")).notes())
+                .singleElement()
+                .asString()
+                .contains(":shard");
+        assertRefused(edn("0 invoke read [1 nil]", "1 invoke write 2"), HistoryProblem.WRONG_VALUE, 2);
+    }
+
+    @Test
+    void clientWithAName_isAClient() {
+        for (String named : List.of(
+                STALE.replace(":process 0", ":process \"ann\""),
+                STALE.replace(":process 0", ":process :ann"),
+                JSON.replace("\"process\":0", "\"process\":\"ann\""),
+                TEXT.replaceAll("(?m)^0", ":ann"),
+                TEXT.replaceAll("(?m)^0", "INFO [worker] jepsen.util: c1"))) {
+            assertThat(check(named).violation()).as(named).isEqualTo("stale");
+            assertRefused(named.replace("read", "fetch"), HistoryProblem.UNKNOWN_FUNCTION, 5);
+        }
+        assertRefused(edn(":ann invoke write 1", ":ann info fetch 1"), HistoryProblem.UNKNOWN_FUNCTION, 2);
+    }
+
+    @Test
+    void everyLine_isCounted() {
+        String nemesis = edn(":nemesis invoke start nil", ":chaos info kill [:n1]");
+        assertThat(check("; Monday\n" + nemesis + "\n" + STALE).events()).isEqualTo(new EventCounts(6, 2, 0, 1));
+        String log = "INFO [main] jepsen.core: Running\n" + TEXT.replaceAll("(?m)^0", "INFO [w] jepsen.util: 0")
+                + "INFO [n] jepsen.util: :nemesis\t:info\t:start\t#<Object\n"
+                + "INFO [main] jepsen.core: {:op {:process 0, :type :ok, :f :read}\n :type :ok :f :read}\n";
+        assertThat(check(log).events()).isEqualTo(new EventCounts(6, 1, 0, 3));
+        assertThatThrownBy(() -> check(nemesis + STALE + sequential("fetch 1")))
+                .hasMessageEndingWith("(events: 6 of clients, 2 of the nemesis, 2 refused)");
+    }
+
+    @Test
+    void logLineThatLooksLikeAnEvent_isRefused() {
+        String log = TEXT.replaceAll("(?m)^0", "12:00{GMT} INFO [w] jepsen.util: 0");
+        for (String line : List.of(
+                "12:00{GMT} INFO [w] my.client: 1\t:invoke\t:transfer\t{:from 0}",
+                "12:00{GMT} INFO [w] jepsen.util: 1\t:ok",
+                "12:00{GMT} INFO [w] jepsen.util: 1\t:inv",
+                "12:00{GMT} INFO [w] jepsen.util: 1 ok read 1",
+                "12:00{GMT} INFO [w] jepsen.util: {:process 1, :type :ok, :f :read, :value 1}",
+                "1 :ok read 1")) {
+            assertRefused(log + line, HistoryProblem.SYNTAX, 7);
+        }
+    }
+
+    @Test
+    void eventsThatShareALine_areNamedByNumber() {
+        String line = (edn(":nemesis info start nil") + STALE).replace("\n", " ");
+        HistoryVerdict verdict = check(line);
+        assertThat(verdict.sentence())
+                .contains("(event 6) is stale", "before event 6")
+                .doesNotContain("line");
+        assertThat(verdict.witness()).extracting(ShownOperation::places).containsExactly("2-3", "4-5", "6-7");
+        assertThatThrownBy(() -> check(line + edn("0 ok read 1"))).hasMessageStartingWith("event 8: ");
+        assertThatThrownBy(() -> check(line + edn("0 invoke cas 1"))).hasMessageStartingWith("event 8: ");
+    }
+
+    @Test
+    void pastedSpacesAndJoinedFiles_changeNothing() {
+        for (String text : List.of(STALE, JSON, TEXT)) {
+            String spaced = text.replace("\":", "\": ").replace('\t', ' ');
+            for (String saved : List.of(
+                    spaced.replace(' ', '\u00A0'), spaced.replace(' ', '\u202F'), text.replace("\n", "\n\uFEFF"))) {
+                assertThat(check(saved)).as(saved).isEqualTo(check(text));
+            }
+            byte[] latin1 = spaced.replace(' ', '\u00A0').getBytes(StandardCharsets.ISO_8859_1);
+            assertThat(check(latin1, ModelOptions.RECOGNIZED)).isEqualTo(check(text));
+        }
+        assertThat(check(STALE.repeat(2000).replace(' ', '\u2003')).operations())
+                .isEqualTo(6000);
+        assertThat(check(sequential("write \"a b\"", "read \"a\u00A0b\"")).verdict())
+                .isEqualTo("broken");
+        assertThat(check(sequential("write :voilà", "read :voilá")).sentence()).contains("saw :voilá");
+    }
+
+    @Test
+    void title_isNamedAsTheCause() {
+        for (String text : List.of(STALE, JSON, TEXT)) {
+            assertThatThrownBy(() -> check("Test of Monday\n" + text)).hasMessageContaining("\"Test of Monday\"");
+        }
     }
 
     @Test

@@ -10,8 +10,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryProblem;
+import muster.checker.model.ModelKind;
 import muster.checker.model.ModelOptions;
 import muster.checker.model.ModelledHistory;
 import muster.checker.search.SearchBudget;
@@ -53,12 +57,13 @@ class HistoryVerdictTest {
                 3,
                 5);
         assertBroken(
-                sequential("write 0", "cas [0 5]", "cas [1 2]", "cas [2 1]"),
+                sequential("write 0", "cas [0 5]")
+                        + edn("1 invoke cas [1 2]", "2 invoke cas [2 1]", "1 ok cas [1 2]", "2 ok cas [2 1]"),
                 "register",
                 "cycle",
                 "form a cycle",
                 5,
-                7);
+                6);
         assertBroken(
                 sequential("write 1", "cas [1 2]", "read 1"),
                 "register",
@@ -77,7 +82,7 @@ class HistoryVerdictTest {
 
     @Test
     void readOfNil_saysNothingUnlessItMeansUnset() {
-        String history = sequential("write 1", "read nil");
+        String history = sequential("write 1", "read 1", "read nil");
         assertThat(check(history).verdict()).isEqualTo("holds");
         assertThat(check(history).notes()).singleElement().asString().contains("--nil unset");
         assertThat(check(history, new ModelOptions(null, null, false, false)).violation())
@@ -170,10 +175,118 @@ class HistoryVerdictTest {
                 5);
         assertBroken(
                 sequential("read {0 9, 1 1}", TRANSFER, "read {0 9, 1 1}"), "bank", "no-order", "contradicts", 1, 3, 5);
-        String overdrawn = sequential(TRANSFER, "read {0 -1, 1 11}");
-        assertBroken(overdrawn, "bank", "negative-balance", "negative", 3);
+        String overdrawn = sequential("read {0 5, 1 5}", TRANSFER, "read {0 -1, 1 11}");
+        assertBroken(overdrawn, "bank", "negative-balance", "negative balance for account 0", 5);
         assertThat(check(overdrawn, new ModelOptions(null, null, null, true)).verdict())
                 .isEqualTo("holds");
+    }
+
+    @Test
+    void bank_namesNilBalancesAndUnknownAccounts() {
+        String start = sequential("read {0 9, 1 1}", TRANSFER);
+        assertBroken(start + sequential("read {0 10, 1 nil}"), "bank", "nil-balance", "of account 1", 5);
+        assertBroken(start + sequential("read nil"), "bank", "nil-balance", "nil instead of the balances", 5);
+        assertBroken(start + sequential("read {0 3, 1 7, 9 0}"), "bank", "unknown-account", "account 9", 1, 5);
+        String sparse = sequential("read {0 10}", TRANSFER, "read {0 4, 1 6}");
+        assertThat(check(sparse).verdict()).isEqualTo("holds");
+        assertThat(check(sparse, initial("10")).verdict()).isEqualTo("holds");
+        assertThat(check(sparse, initial("{0 10}")).sentence()).contains("account 1, which --initial does not list");
+        assertThat(check(sparse + sequential("read nil"), new ModelOptions(null, null, true, false))
+                        .verdict())
+                .isEqualTo("holds");
+    }
+
+    @Test
+    void bank_saysWhichTotalItAssumed() {
+        String history = sequential(TRANSFER, "read {0 40, 1 50}", "read {0 40, 1 50}");
+        assertThat(check(history).notes()).singleElement().asString().contains("to be 90", "line 3", "--initial");
+        assertThat(check(history, initial("90")).notes()).isEmpty();
+        assertThat(check(history, initial("100")).violation()).isEqualTo("wrong-total");
+    }
+
+    @Test
+    void addsWithReadsOfNil_needTheModel() {
+        String history = sequential("add 1", "read nil");
+        assertThatThrownBy(() -> check(history))
+                .isInstanceOfSatisfying(
+                        HistoryException.class, e -> assertThat(e.problem()).isEqualTo(HistoryProblem.SET_OR_COUNTER));
+        assertThat(check(history, new ModelOptions(ModelKind.SET, null, null, false))
+                        .verdict())
+                .isEqualTo("broken");
+        assertThat(check(history, new ModelOptions(ModelKind.COUNTER, null, null, false))
+                        .verdict())
+                .isEqualTo("undecided");
+        assertThat(check(history, new ModelOptions(ModelKind.COUNTER, null, false, false))
+                        .verdict())
+                .isEqualTo("broken");
+        assertThat(check(sequential("add \"a\"", "read nil")).model()).isEqualTo("set");
+    }
+
+    @Test
+    void broadcastAndFlatCas_areUnderstood() {
+        assertBroken(sequential("broadcast 5", "read []"), "set", "missing-element", "lacks 5", 1, 3);
+        String history = sequential("write [:door 1]", "cas [:door 1 2]");
+        assertThat(check(history).verdict()).isEqualTo("holds");
+        assertBroken(history + sequential("cas [:door 1 3]"), "register", "replaced-twice", "On key :door", 3, 5);
+    }
+
+    @Test
+    void finalReads_tellEventualConsistencyFromLoss() {
+        for (List<String> reads : List.of(List.of("read []", "read [4]"), List.of("read 0", "read 4"))) {
+            String stale = sequential("add 4", reads.getFirst());
+            String complete = sequential(reads.getLast());
+            assertThat(check(stale).notes()).isEmpty();
+            for (String last : List.of(complete, complete.replace("}", ", :final? true}"))) {
+                assertThat(check(stale + last).verdict()).isEqualTo("broken");
+                assertThat(check(stale + last).notes())
+                        .singleElement()
+                        .asString()
+                        .contains("are complete");
+            }
+            String lost = sequential(reads.getFirst()).replace(":process 0", ":process 1");
+            assertThat(check(stale + lost + complete).notes()).isEmpty();
+            assertThat(check(stale + (lost + complete).replace("}", ", :final? true}"))
+                            .notes())
+                    .singleElement()
+                    .asString()
+                    .contains("wrong too");
+        }
+    }
+
+    @Test
+    void witness_isTheEarliestAndTheSmallest() {
+        String early = sequential("write 1", "write 2", "read 1");
+        assertBroken(
+                early + sequential("write 3", "read 3", "read 1", "read 9"), "register", "stale", "(line 5)", 1, 3, 5);
+        String filler = IntStream.range(10, 30_000)
+                .mapToObj(value -> sequential("write " + value, "read " + value))
+                .collect(Collectors.joining());
+        assertThat(check(filler
+                                + early
+                                + filler.replace(":value ", ":value -").replace("-nil", "nil")
+                                + sequential("read 9"))
+                        .witness())
+                .extracting(ShownOperation::operation)
+                .containsExactly("write 1", "write 2", "read 1");
+        String otherKey = sequential("write 7").replace("}", ", :key :a}");
+        assertBroken(
+                otherKey
+                        + early.replace("}", ", :key :b}")
+                        + sequential("read 9").replace("}", ", :key :a}"),
+                "kv",
+                "stale",
+                "On key :b",
+                3,
+                5,
+                7);
+        assertBroken(
+                sequential("add 1", "add 2", "read [1]", "add 3", "read []"),
+                "set",
+                "missing-element",
+                "lacks 2",
+                3,
+                5);
+        assertBroken(sequential("add 1", "read 7"), "counter", "out-of-bounds", "give 1", 3);
     }
 
     @Test
@@ -186,7 +299,7 @@ class HistoryVerdictTest {
                 .extracting(HistoryVerdict::verdict, HistoryVerdict::initial)
                 .containsExactly("holds", "total 20");
         assertThat(check(history, initial("21")).violation()).isEqualTo("wrong-total");
-        assertThat(check(history, initial("{\"0\": 20}")).violation()).isEqualTo("no-order");
+        assertThat(check(history, initial("{\"0\": 20, \"1\": 0}")).violation()).isEqualTo("no-order");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import muster.checker.history.CallStatus;
 import muster.checker.history.CallType;
 import muster.checker.history.HistoryFormat;
@@ -34,19 +35,23 @@ public final class RunHistoryReader {
      * Reads a history.
      *
      * @throws muster.engine.error.UserException if a line was changed
-     * @throws muster.checker.history.HistoryException if no model has the functions of the workload
+     * @throws muster.checker.history.HistoryException if no model has the functions of the workload, or a call ends that was never sent
      * @throws IOException if the file cannot be read
      */
     public static RecordedHistory read(Path file) throws IOException {
         HistoryReader.History recorded = HistoryReader.read(file);
         RunHistoryReader reader = new RunHistoryReader();
-        reader.findLines(file);
+        int lines = reader.findLines(file) + (recorded.torn() ? 1 : 0);
         OperationList all = recorded.ops();
         OperationList calls = all.where(index -> !all.kind(index).local());
         reader.add(calls.sorted(calls::sentNanos));
+        reader.history.skipLines(lines - reader.history.counts().clients());
         if (calls.size() < all.size()) {
             reader.history.note(
                     "Local reads may be stale, and were left out: %d.".formatted(all.size() - calls.size()));
+        }
+        if (IntStream.range(0, all.size()).anyMatch(index -> all.kind(index) == Operation.Kind.INSERT)) {
+            reader.history.note("Inserts are judged by the read-back, in the run's report: muster report");
         }
         if (recorded.torn()) {
             reader.history.note("An incomplete last line was ignored.");
@@ -54,18 +59,26 @@ public final class RunHistoryReader {
         return reader.history;
     }
 
-    private void findLines(Path file) throws IOException {
+    /** Returns the number of whole lines. */
+    private int findLines(Path file) throws IOException {
+        int count = 0;
         try (ChecksummedLines line = ChecksummedLines.open(file)) {
             while (line.next()) {
+                count++;
                 int length = Math.min(EVENT_BYTES, line.to() - line.from());
                 Matcher event =
                         EVENT.matcher(new String(line.bytes(), line.from(), length, StandardCharsets.ISO_8859_1));
                 if (event.lookingAt()) {
-                    (event.group(1).equals("send") ? lines : endLines)
-                            .set(Integer.parseInt(event.group(2)), line.number());
+                    int call = Integer.parseInt(event.group(2));
+                    boolean sends = event.group(1).equals("send");
+                    if (!sends && lines.get(call) == 0) {
+                        throw HistoryProblem.NOT_SENT.at(line.number(), call);
+                    }
+                    (sends ? lines : endLines).set(call, line.number());
                 }
             }
         }
+        return count;
     }
 
     /** Adds the events in the order of their times. At equal times an invocation comes first, so that the two calls are concurrent. */

@@ -3,6 +3,7 @@ package muster.pages.picture;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import muster.checker.verdict.ClientTimeline;
 import muster.checker.verdict.ClientTimeline.OperationBar;
 import muster.checker.verdict.ShownOperation;
@@ -69,7 +70,8 @@ public final class ClientTimelinePicture {
     }
 
     private static String place(ShownOperation operation) {
-        return "line " + operation.line() + (operation.outcome().equals("ok") ? "" : ", " + operation.outcome());
+        return operation.unit() + " " + Objects.requireNonNullElse(operation.event(), operation.line())
+                + (operation.outcome().equals("ok") ? "" : ", " + operation.outcome());
     }
 
     /** Draws the picture as one {@code svg} element. */

@@ -21,7 +21,7 @@ final class RegisterViolationText {
         Operation first = witness.getFirst();
         Operation last = calls.get(roles.getLast());
         String sentence = switch (violation.type()) {
-            case NEVER_WRITTEN -> "%s saw %s, which nobody wrote.".formatted(who(last), seen(last));
+            case NEVER_WRITTEN -> "%s saw %s, which nobody wrote before it returned.".formatted(who(last), seen(last));
             case REFUSED_WRITE ->
                 "%s saw %s, whose write by client %d had been refused."
                         .formatted(who(last), seen(last), first.client());

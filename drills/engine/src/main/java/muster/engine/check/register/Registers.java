@@ -1,6 +1,9 @@
 package muster.engine.check.register;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import muster.checker.history.CallStatus;
@@ -24,7 +27,7 @@ public final class Registers {
 
     private Registers() {}
 
-    /** Decides whether a history is linearizable. */
+    /** Decides whether a history is linearizable. A violation is the earliest of all registers. */
     public static LinearizabilityResult decide(List<Operation> history) {
         return decide(history, SearchBudget.of(SEARCH_TIME));
     }
@@ -40,17 +43,17 @@ public final class Registers {
         long judged = 0;
         int registers = 0;
         LinearizabilityResult undecided = null;
+        List<LinearizabilityResult.Violated> violations = new ArrayList<>();
         for (OperationList register : calls.byKey()) {
             Operation refused = refusedComparison(register);
             if (refused != null) {
-                return new LinearizabilityResult.Violated(
-                        refused.key(), RegisterViolationText.refusedComparison(refused), List.of(refused));
+                violations.add(new LinearizabilityResult.Violated(
+                        refused.key(), RegisterViolationText.refusedComparison(refused), List.of(refused)));
             }
             switch (RegisterCheck.check(table(register), _ -> 0, budget)) {
                 case CheckerResult.Holds holds -> judged += holds.calls();
-                case CheckerResult.Broken broken -> {
-                    return RegisterViolationText.of(broken.violation(), register);
-                }
+                case CheckerResult.Broken broken ->
+                    violations.add(RegisterViolationText.of(broken.violation(), register));
                 case CheckerResult.Undecided open ->
                     undecided = new LinearizabilityResult.UnsupportedHistory(
                             "values of %s repeat, and the search ran out of %s after %d of %d calls"
@@ -62,7 +65,18 @@ public final class Registers {
             }
             registers++;
         }
+        if (!violations.isEmpty()) {
+            return Collections.min(violations, Comparator.comparingLong(Registers::shownAt));
+        }
         return undecided == null ? new LinearizabilityResult.Linearizable(judged, registers) : undecided;
+    }
+
+    /** When the last answer of a witness came. */
+    private static long shownAt(LinearizabilityResult.Violated violation) {
+        return violation.witness().stream()
+                .mapToLong(op -> op.returnNanos() == Long.MAX_VALUE ? op.sentNanos() : op.returnNanos())
+                .max()
+                .orElseThrow();
     }
 
     /** Finds a compare-and-set that failed, although it returned the value that it expected. */

@@ -46,6 +46,30 @@ class RegistersTest {
     }
 
     @Test
+    void firstStaleRead_isTheWitness() {
+        Calls calls = new Calls()
+                .write("a", 0, 1)
+                .write("b", 2, 3)
+                .read("a", 4, 5)
+                .write("c", 6, 7)
+                .read("a", 8, 9)
+                .read("z", 10, 11);
+        broken(calls, "A read by client 2 of a began");
+    }
+
+    @Test
+    void violationsOnTwoKeys_giveTheEarlierOne() {
+        List<Operation> calls =
+                new ArrayList<>(new Calls().write("a", 0, 1).read("late", 8, 9).list());
+        Outcome early = new Outcome.Acked("early", Calls.STAMP);
+        calls.add(new Operation(2, 2, 2, Operation.Kind.READ, "other", null, null, "m1", 4, 4, 5, early, null));
+        assertThat(Registers.decide(calls))
+                .isInstanceOfSatisfying(
+                        LinearizabilityResult.Violated.class,
+                        violated -> assertThat(violated.key()).isEqualTo("other"));
+    }
+
+    @Test
     void initialValueAfterWrite_isViolation() {
         broken(new Calls().write("a", 0, 1).read(null, 2, 3), "of nothing began");
     }
