@@ -54,6 +54,24 @@ kill -9 $!
 wait $! 2>/dev/null
 check "the watchdog takes down a lab whose command was killed while it entered" all 'printed "healthy after"' 'within 30 no_lab'
 
+# killed_run WORD...: kills a run while its fault is open.
+killed_run() {
+    "$muster" run etcd-follower-kill "$@" >"$scratch/out" 2>&1 </dev/null &
+    within 120 fault_is_open
+    kill -9 $!
+    wait $! 2>/dev/null
+}
+fault_is_open() { tail -n 1 "$MUSTER_STATE_HOME/ledger.jsonl" 2>/dev/null | grep -q '"is":"intent"'; }
+killed_run
+muster heal --dry-run
+check "a dry run says that the lab of a killed run is up" all 'ended 4' 'on_stderr "still up"' '! no_lab'
+muster heal
+check "heal takes down the temporary lab of a killed run" all 'ended 0' 'on_stderr "lab of the interrupted run is down"' no_lab
+killed_run --keep
+muster heal
+check "heal keeps a lab that the killed run was to keep, and says so" all 'ended 0' 'on_stderr "still up.*muster lab down"' '! no_lab'
+muster lab down
+
 muster lab up
 run env MUSTER_JAVA_OPTIONS='-XX:AOTMode=off -Xlog:class+load' "$muster" status
 check "a plain status does not load Jackson databind" all 'ended 0' 'printed muster.lab.LabFacts' '! printed jackson.databind'

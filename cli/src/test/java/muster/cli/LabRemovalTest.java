@@ -58,6 +58,23 @@ final class LabRemovalTest {
         assertThat(Lab.find(state().lab())).isEmpty();
     }
 
+    @Test
+    void heal_stopsALabThatWasToBeStopped_andNamesOneThatWasKept() throws Exception {
+        assertThat(muster("heal").err()).contains("Nothing to clean up.", "still up", "muster lab down");
+        try (StateLock _ = StateLock.take(state(), DRILL)) {
+            // This command was to stop the lab, and could not.
+            assertThat(muster("lab", "down", "--unless-used").err()).startsWith("The lab stays up");
+            assertThat(muster("heal").err()).contains("The lab stays up", DRILL);
+        }
+        assertThat(muster("heal", "--dry-run").err()).contains("still up");
+        assertThat(Lab.find(state().lab())).isPresent();
+
+        Typed healed = muster("heal");
+        assertThat(healed.exit()).isEqualTo(Exit.OK);
+        assertThat(healed.err()).contains("is down").doesNotContain("Nothing to clean up");
+        assertThat(Lab.find(state().lab())).isEmpty();
+    }
+
     /** Writes the record of a lock that a drill holds on another site. */
     @Test
     void labDown_ignoresADrillOnAnotherSite() throws Exception {

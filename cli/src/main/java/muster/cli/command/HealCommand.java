@@ -10,6 +10,7 @@ import muster.engine.fault.LockRecord;
 import muster.engine.run.StateLock;
 import muster.sites.cleanup.FaultRecoveryRunner;
 import muster.sites.cleanup.WorkloadCleanup;
+import muster.sites.lab.EphemeralLab;
 import muster.sites.recovery.OpenReconciliation;
 import muster.sites.recovery.OpenRecovery;
 import picocli.CommandLine.Command;
@@ -21,8 +22,8 @@ import picocli.CommandLine.Option;
         description = "Clean up after an interrupted run.",
         footer = {
             "",
-            "Reverts open faults, releases the lock and deletes test data. Works while the",
-            "cluster is down, and may be repeated.",
+            "Reverts open faults, releases the lock, deletes test data and stops the run's",
+            "temporary lab. Works while the cluster is down, and may be repeated.",
             "",
             "  muster heal --dry-run",
             "  muster heal"
@@ -38,7 +39,20 @@ public final class HealCommand extends MusterCommand {
         if (!dryRun) {
             LastingReceivers.update(state(), this::notice);
         }
+        if (!dryRun && exit == Exit.OK && EphemeralLab.isToBeStopped(sites())) {
+            stopLab();
+        } else if (EphemeralLab.isUp(sites())) {
+            notice("The lab that a run started is still up. To stop it: muster lab down");
+        }
         return exit;
+    }
+
+    /** Does what the killed run would have done last. A lab that another command uses stays up. */
+    private void stopLab() {
+        new EphemeralLab(sites(), context().command(), this::notice, false).close();
+        if (!EphemeralLab.isUp(sites())) {
+            notice("The temporary lab of the interrupted run is down.");
+        }
     }
 
     private int cleanUp() throws IOException, InterruptedException {
@@ -55,7 +69,7 @@ public final class HealCommand extends MusterCommand {
             if (recovers) {
                 return Exit.UNRECOVERED;
             }
-            notice("Nothing to clean up.");
+            notice(EphemeralLab.isToBeStopped(sites()) ? "No fault is open." : "Nothing to clean up.");
             return Exit.OK;
         }
         if (dryRun) {

@@ -1,5 +1,9 @@
 package muster.sites.lab;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import muster.engine.error.UserException;
 import muster.lab.Lab;
@@ -33,6 +37,33 @@ public final class EphemeralLab implements AutoCloseable {
         this.usage = LabUsage.begin(context.state().lab());
         this.hook = new Thread(this::end, "ephemeral-lab");
         Runtime.getRuntime().addShutdownHook(hook);
+        noteIntent();
+    }
+
+    /** Returns whether a lab is up that a run has started. */
+    public static boolean isUp(SiteContext context) {
+        return context.lab().map(Lab::facts).filter(LabFacts::ephemeral).isPresent();
+    }
+
+    /** Returns whether a lab is up that its latest command was to stop. That command still runs, or was killed. */
+    public static boolean isToBeStopped(SiteContext context) {
+        return isUp(context) && Files.exists(intent(context));
+    }
+
+    private static Path intent(SiteContext context) {
+        return context.state().lab().resolve("stop-after-use");
+    }
+
+    private void noteIntent() {
+        try {
+            if (keep) {
+                Files.deleteIfExists(intent(context));
+            } else if (isUp(context)) {
+                Files.writeString(intent(context), "");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -48,8 +79,7 @@ public final class EphemeralLab implements AutoCloseable {
 
     private void end() {
         try (usage) {
-            if (!keep
-                    && context.lab().map(Lab::facts).filter(LabFacts::ephemeral).isPresent()) {
+            if (!keep && isUp(context)) {
                 endUnlessUsed();
             }
         } catch (InterruptedException e) {
