@@ -135,6 +135,8 @@ snapshot_part() {
     on_node "$first" "k3s etcd-snapshot save --name rehearsal" >/dev/null 2>&1 || fail "no snapshot can be saved"
     file=$(on_node "$first" "ls -t $db/snapshots/rehearsal* | head -n 1")
     write thrown-away
+    # A failed reset leaves this flag, which a restore ignores.
+    on_node "$first" "touch $db/reset-flag"
     recover --snapshot "$file" --survivor "$first" --confirm drilled >"$folder/out" 2>&1 </dev/null
     code=$?
     sed -n '/servers vote/,$p' "$folder/out"
@@ -145,23 +147,23 @@ snapshot_part() {
     echo "snapshot: back to it, and every key named that was thrown away"
 }
 
-# Creates the flag file on the first server that K3s leaves after a reset until its next start.
+# The first server has the flag that a failed reset leaves. K3s then refuses a reset, and a start does not remove the flag without a quorum.
 refusals_part() {
+    write kept-flag
+    lose_servers
     on_node "$first" "touch $db/reset-flag"
-    recover --dry-run --snapshot "$db/snapshots/none" --survivor "$first" >"$folder/out" 2>&1 </dev/null
-    code=$?
-    on_node "$first" "rm -f $db/reset-flag"
-    if [ "$code" != 3 ] || ! grep -q 'reset-flag' "$folder/out"; then
-        cat "$folder/out"
-        fail "a second reset was not refused ($code)"
-    fi
-    head -n 3 "$folder/out"
+    ends_with 3 reset-flag recover etcd --site drilled --confirm drilled
+    cat "$folder/out"
+    sed -n "s/.*ssh $first sudo //p" "$folder/out" >"$folder/advice"
+    while read -r advised; do on_node "$first" "$advised" || fail "the advice fails: $advised"; done <"$folder/advice"
+    ends_with 0 '3 of 3 servers vote' recover etcd --site drilled --confirm drilled
+    whole kept-flag
     "$muster" site allow drilled >/dev/null || exit 3
     on_node "$first" "k3s etcd-snapshot save --name rehearsal" >/dev/null 2>&1 || fail "no snapshot can be saved"
     "$muster" run k3s-quorum-loss-permanent --site drilled --confirm nobody >"$folder/out" 2>&1 </dev/null
     code=$?
     [ "$code" = 64 ] || { cat "$folder/out" && fail "a drill that takes the quorum ran without the site's name ($code)"; }
-    echo "refusals: a second reset, and a drill without the site's name"
+    echo "refusals: a second reset until the advice is followed, and a drill without the site's name"
 }
 
 # Two servers are unreachable and have data with which they could still vote. Muster gives them up, and they must never run with that data again.

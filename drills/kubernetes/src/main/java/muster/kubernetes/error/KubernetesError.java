@@ -140,7 +140,7 @@ public enum KubernetesError implements ErrorTemplate {
             "script-killed", "{node}: the script did not end within {millis} ms; the node will kill it{reason}"),
     SSH_SCRIPT_TIMED_OUT("script-killed", "{node}: the script was {ending} after {millis} ms: {reason}"),
     SCRIPTS_NOT_WRITTEN("{node}: cannot write Muster's scripts to {folder}: {reason}"),
-    SERVER_ALREADY_RESET("{node} was reset and not started since (reset-flag): K3s refuses a second time"),
+    SERVER_ALREADY_RESET("a reset began on {node}, and K3s has not served since (reset-flag): K3s refuses another one"),
     SURVIVOR_UNREACHABLE("server-unreachable", "{node} cannot be reached: {reason}"),
     POSTGRES_UNREACHABLE("server-unreachable", "{member} does not answer as PostgreSQL: {reason}"),
     LOST_SERVER_MAY_RUN("server-unreachable", "{node} may still run: {reason}"),

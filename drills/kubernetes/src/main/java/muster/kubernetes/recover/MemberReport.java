@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the server could not be queried; empty if it was
  * @param unit the systemd state of its unit {@code k3s}
  * @param database true if it has etcd data
- * @param resetFlag true if K3s was reset and has not been started since
+ * @param resetFlag true if a reset began, and K3s has not served since
  * @param reset true if an unfinished recovery has begun to reset it
  * @param reservedBy the id of the recovery that has reserved this server; null if there is none
  * @param databaseBytes the size of its etcd data

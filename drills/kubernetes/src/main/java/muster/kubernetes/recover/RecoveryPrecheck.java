@@ -23,34 +23,52 @@ public final class RecoveryPrecheck {
      * @throws UserException if the recovery would fail
      * @throws InterruptedException if this thread is interrupted
      */
-    public static String require(NodeAccess access, List<RecoverableServer> servers, String survivor, String snapshot)
+    public static String require(
+            NodeAccess access, List<RecoverableServer> servers, MemberReport survivor, String snapshot)
             throws InterruptedException {
         String path = snapshot;
         for (RecoverableServer server : servers) {
             NodeSurvey survey = NodeSurvey.of(server.node(), access.shell(server.node()));
             ServerFitness fitness = new ServerFitness(server.node(), survey);
-            if (!server.node().equals(survivor)) {
+            if (!server.node().equals(survivor.node())) {
                 fitness.requireJoin();
             } else if (snapshot.isEmpty()) {
                 fitness.requireReset(false);
+                requireNoFlag(server, survivor);
             } else {
                 fitness.requireReset(true);
                 String folder = survey.settings().layout().snapshots();
                 path = snapshot.startsWith("/") ? snapshot : folder + "/" + snapshot;
-                requireSnapshot(access, server, path, folder);
+                long bytes = requireSnapshot(access, server, path, folder);
+                // A .zip is unpacked first.
+                SurvivorSelection.requireSpace(survivor, path.endsWith(".zip") ? 2 * bytes : bytes);
             }
             fitness.requireData(server.data());
         }
         return path;
     }
 
-    private static void requireSnapshot(NodeAccess access, RecoverableServer server, String path, String folder)
+    /** K3s ignores the flag in a restore. It removes it only when its API serves, so never without a quorum. */
+    private static void requireNoFlag(RecoverableServer server, MemberReport report) {
+        if (report.resetFlag()) {
+            throw new UserException(
+                    KubernetesError.SERVER_ALREADY_RESET.with(server.node()),
+                    Suggestion.of(
+                            "ssh %s sudo systemctl start --no-block k3s\nif it does not serve after two minutes, delete the flag, which holds no data, and repeat this command:\nssh %s sudo rm %s",
+                            server.node(), server.node(), server.data() + "/server/db/reset-flag"));
+        }
+    }
+
+    /** Returns the size of the snapshot's database. */
+    private static long requireSnapshot(NodeAccess access, RecoverableServer server, String path, String folder)
             throws InterruptedException {
         Suggestion list = Suggestion.of("to see its snapshots: ssh %s sudo ls -l %s", server.node(), folder);
         try {
-            if (!new RecoveryScript(access).snapshot(server, path).complete()) {
+            SnapshotFile file = new RecoveryScript(access).snapshot(server, path);
+            if (!file.complete()) {
                 throw new UserException(KubernetesError.SNAPSHOT_INVALID.with(server.node(), path), list);
             }
+            return file.bytes();
         } catch (ClusterException e) {
             throw new UserException(KubernetesError.SNAPSHOT_UNREADABLE.with(e.getMessage()), list, e);
         }

@@ -42,12 +42,17 @@ final class SnapshotFile {
     /** Returns whether the file is a database that has all its pages. */
     boolean complete() throws InterruptedException {
         try {
-            ByteBuffer meta = meta();
-            read(meta.getLong(56) * meta.getInt(24) - 1, 1);
+            read(bytes() - 1, 1);
             return true;
         } catch (IndexOutOfBoundsException _) {
             return false;
         }
+    }
+
+    /** Returns the size of the database, which must be {@link #complete}. */
+    long bytes() throws InterruptedException {
+        ByteBuffer meta = meta();
+        return meta.getLong(56) * meta.getInt(24);
     }
 
     /** Returns the revision of the last change; empty if the file does not show it. */

@@ -129,11 +129,6 @@ public final class SurvivorSelection {
             throw new UserException(
                     KubernetesError.SURVIVOR_WITHOUT_DATA.with(survivor.node()), "name another --survivor");
         }
-        if (survivor.resetFlag()) {
-            throw new UserException(
-                    KubernetesError.SERVER_ALREADY_RESET.with(survivor.node()),
-                    Suggestion.of("ssh %s systemctl start k3s, and then repeat this command", survivor.node()));
-        }
         if (survivor.reservedBy() != null) {
             throw new UserException(
                     KubernetesError.ANOTHER_RECOVERY_RUNS.with(survivor.node(), survivor.reservedBy()),
@@ -141,7 +136,12 @@ public final class SurvivorSelection {
                             "continue it there; or, if it was abandoned: ssh %s rm /var/lib/muster/recovery",
                             survivor.node()));
         }
-        long needed = survivor.databaseBytes() + survivor.snapshotBytes() + MARGIN_BYTES;
+        requireSpace(survivor, 0);
+    }
+
+    /** @param restoredBytes what a restore writes beside the copy of the survivor's data */
+    static void requireSpace(MemberReport survivor, long restoredBytes) {
+        long needed = survivor.databaseBytes() + survivor.snapshotBytes() + restoredBytes + MARGIN_BYTES;
         if (needed > survivor.freeBytes()) {
             throw new UserException(
                     KubernetesError.NO_SPACE_FOR_BACKUP.with(survivor.node(), needed >> 20, survivor.freeBytes() >> 20),

@@ -15,7 +15,7 @@
 #   copy          makes a backup copy of the database and the snapshots
 #   stage TEXT... writes the settings with which the next reset, aside or join starts k3s: a script, the configuration, its drop-ins
 #   reset [FILE]  runs the staged reset, for which it unpacks the snapshot FILE if that is a .zip; if the reset fails, restores the copy
-#   start         starts k3s and waits until etcd serves requests
+#   start         starts k3s and waits until etcd serves requests; fails unless it is the only member
 #   aside         moves the database aside; refused on the server that was reset
 #   join          starts k3s with the staged settings, and waits until this member is a voter
 #   clear         deletes the recovery's files except its copies; a drill's recovery also deletes the copies of earlier drills
@@ -34,8 +34,9 @@ flag=$data/server/db/reset-flag
 copy=$data/server/db/muster-recovery-$id
 home=/var/lib/muster
 reservation=$home/recovery
-# Exists on the server that is reset: the journal cursor from before the reset.
+# Exists on the server that is reset. An earlier version wrote the journal's cursor into it, and had no log.
 reset_began=$home/recovery-reset
+reset_log=$copy/reset.log
 # Exists on a server that was stopped before the recovery, and not by a drill.
 was_stopped=$home/recovery-stopped
 # Exists if K3s ran normally after a reset had begun. Clients may have written to it, so the recovery cannot be cancelled.
@@ -176,29 +177,7 @@ case $verb in
         fi
         printf '%s\n' "$id" >"$reservation"
         sync "$reservation" "$home"
-        # A suspended k3s (SIGSTOP) would not handle the stop signal.
-        main_process
-        [ -z "$pid" ] || kill -CONT "$pid" 2>/dev/null || :
-        # With --log, the server is a child of the main process, and may outlive it.
-        forked=$(cat "/proc/${pid:-none}"/task/*/children 2>/dev/null || :)
-        program=$(readlink "/proc/${pid:-none}/exe" || :)
-        systemctl stop --no-block k3s
-        # Without a quorum, the shutdown may hang. Killing k3s is safe then: acknowledged writes are on its disk.
-        kill_at=$(($(uptime_seconds) + 20))
-        give_up=$((kill_at + 60))
-        while [ "$(systemctl is-active k3s || :)" != inactive ] && [ "$(systemctl is-active k3s || :)" != failed ]; do
-            [ "$(uptime_seconds)" -lt "$give_up" ] || fail "k3s has not ended, though it was killed"
-            main_process
-            [ "$(uptime_seconds)" -lt "$kill_at" ] || [ -z "$pid" ] || kill -KILL "$pid" 2>/dev/null || :
-            sleep 0.2
-        done
-        for child in $forked; do
-            while [ -n "$program" ] && [ "$(readlink "/proc/$child/exe" || :)" = "$program" ]; do
-                [ "$(uptime_seconds)" -lt "$give_up" ] || fail "k3s has not ended, though it was killed"
-                [ "$(uptime_seconds)" -lt "$kill_at" ] || kill -KILL "$child" 2>/dev/null || :
-                sleep 0.2
-            done
-        done
+        stop_k3s
         release_hold
         echo "$node: k3s does not run"
         ;;
@@ -219,36 +198,38 @@ case $verb in
         ;;
     reset)
         require_reserved
-        if [ -e "$reset_began" ] && only_resets; then
-            await_reset
-            reset_succeeded || undo_reset
-        elif [ -e "$reset_began" ] && [ ! -e "$flag" ]; then
-            : >"$final"
-            sync "$final" "$home"
-        fi
-        if [ ! -e "$reset_began" ] || { ! only_resets && [ ! -e "$flag" ]; }; then
+        settle_reset
+        if [ ! -e "$reset_began" ] || ! reset_succeeded; then
             require_down
-            [ ! -e "$flag" ] || fail "was reset before ($flag): K3s refuses a second time; systemctl start k3s"
+            [ ! -e "$flag" ] || [ -n "$argument" ] || [ -e "$reset_began" ] ||
+                fail "a reset began here earlier, and K3s refuses another one: start k3s; if it does not serve, delete $flag"
             [ -d "$copy" ] || fail "there is no copy of its data, so that it is not reset"
             [ -z "$argument" ] || [ -f "$argument" ] || fail "there is no snapshot $argument"
             ! database_changed_since "$copy" || make_copy
             # K3s compresses a snapshot into a .zip with one file, which gzip can read. Some versions cannot restore it themselves.
             case $argument in *.zip) gzip -dc <"$argument" >"$copy/unpacked-snapshot" || fail "cannot unpack $argument" ;; esac
-            use_launch "$passing" Restart=no StandardOutput=journal StandardError=journal
-            journalctl --unit=k3s --lines=0 --show-cursor --no-pager | sed -n 's/^-- cursor: //p' >"$reset_began"
-            sync "$reset_began" "$home"
+            [ -z "$argument" ] || require_room "$(gzip -dcf <"$argument" | wc -c)" "the restored database"
+            old_databases >"$copy/old-databases"
+            : >"$reset_log"
+            sed -i "1i exec >>\"\$(cat $launch/log)\" 2>&1" "$launch/start"
+            printf %s "$reset_log" >"$launch/log"
+            use_launch "$passing" Restart=no
+            rm -f "$flag"
+            : >"$reset_began"
+            sync "$reset_log" "$copy/old-databases" "$copy" "$data/server/db" "$reset_began" "$home"
             systemctl reset-failed k3s 2>/dev/null || :
-            started=yes
-            systemctl start k3s || started=
+            systemctl start k3s || :
             await_reset
-            if [ -z "$started" ] || ! reset_succeeded; then
-                response=$(log_excerpt)
+            if ! reset_succeeded; then
+                response=$({ tail -n 2 "$reset_log" | grep . || log_excerpt; } | cut -c 1-200 | tr '\n' ' ')
                 undo_reset
-                fail "the reset did not succeed$hung: $response"
+                fail "the reset did not finish$hung: $response(all output: $reset_log)"
             fi
+            sync "$reset_log"
         fi
         drop_launch
         rm -f "$copy/unpacked-snapshot"
+        case $id in drill-*) drop_old_database ;; esac
         echo "$node: was reset, and is the only member"
         ;;
     start)
@@ -267,6 +248,9 @@ case $verb in
             sleep 0.2
         done
         [ -n "$revision" ] || revision=$(field revision "$status")
+        members=$(limit=30 etcd_request cluster/member/list '{}' | tr '{' '\n' | grep '"peerURLs"' | while read -r each; do field name "$each"; done)
+        [ "$members" = "$(cat "$database/name")" ] ||
+            fail "is not the only member after its reset; etcd lists: $(printf %s "${members:-none}" | tr '\n' ' ')"
         echo "$node: etcd serves, at revision $revision"
         ;;
     aside)
@@ -325,10 +309,7 @@ case $verb in
         ;;
     drop)
         [ "$(cat "$reservation" 2>/dev/null)" = "$id" ] || exit 0
-        if [ -e "$reset_began" ] && only_resets; then
-            await_reset
-            reset_succeeded || undo_reset
-        fi
+        settle_reset
         [ ! -e "$reset_began" ] || { echo "$node: was reset" >&2 && exit 5; }
         drop_launch
         main_process

@@ -42,9 +42,15 @@ class RecoverScriptTest {
             { printf '%s\\n' "$@" "url=${K3S_URL:-}"; cat "$K3S_CONFIG_FILE"; } >/run/started
             for word; do case $word in --cluster-reset-restore-path=*) cat "${word#*=}" >/run/restored ;; esac; done
             case $* in *cluster-reset*) ;; *) exit 0 ;; esac
-            echo changed >/var/lib/k3s/server/db/etcd/member/wal/0.wal
-            : >/var/lib/k3s/server/db/reset-flag
-            [ ! -e /run/fails ]
+            cd /var/lib/k3s/server/db
+            case $* in
+                *restore-path*) mv etcd "etcd-old-$$" && mkdir -p etcd/member/wal ;;
+                *) [ ! -e reset-flag ] || exit 1 ;;
+            esac
+            echo changed >etcd/member/wal/0.wal
+            : >reset-flag
+            [ ! -e /run/fails ] || exit 1
+            [ -e /run/aborted ] || echo 'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now.' >&2
             END
             printf '#!/bin/sh\\n' >/run/bin/journalctl
             mv /run/bin/systemctl /run/bin/systemctl-below
@@ -66,9 +72,15 @@ class RecoverScriptTest {
     private final TrapMachine machine = new TrapMachine();
     private final RecoveryScript script = new RecoveryScript((ShellOnlyAccess) _ -> machine.shell());
 
+    private String id = "7";
+
     @BeforeEach
-    void stopAndCopy() throws InterruptedException {
+    void prepare() throws InterruptedException {
         assertThat(machine.shell().run(PREPARE, AMPLE).err()).isEmpty();
+        stopAndCopy();
+    }
+
+    private void stopAndCopy() throws InterruptedException {
         step("stop", "");
         step("copy", "");
     }
@@ -79,7 +91,7 @@ class RecoverScriptTest {
     }
 
     private void step(String verb, String word) throws InterruptedException {
-        var _ = script.step(new PlannedStep(SERVER, verb, word, AMPLE, ShellCommand.of("true")), "7");
+        var _ = script.step(new PlannedStep(SERVER, verb, word, AMPLE, ShellCommand.of("true")), id);
     }
 
     private String output(ShellCommand command) throws InterruptedException {
@@ -126,8 +138,74 @@ class RecoverScriptTest {
     }
 
     @Test
-    void serverThatRanAfterItsReset_isNeverRolledBack() throws InterruptedException {
+    void abortedReset_isUndoneThoughItEndsWithZero() throws InterruptedException {
+        output(ShellCommand.of("touch", "/run/aborted"));
+        assertThatThrownBy(() -> step("reset", "")).satisfies(error(KubernetesError.RECOVERY_FAILED));
+        assertThat(output(ShellCommand.of("cat", "/run/status"))).isEqualTo("0\n");
+        assertThat(database()).isEqualTo("original\n");
+        assertThat(script.drop(SERVER, "7")).isPresent();
+    }
+
+    /** Leaves the flag and the changed data, but neither the closing line nor the drop-in below /run. */
+    private void rebootDuringTheReset() throws InterruptedException {
         step("reset", "");
+        output(ShellCommand.script(": >/var/lib/k3s/server/db/muster-recovery-7/reset.log; rm /run/started"));
+    }
+
+    @Test
+    void resetThatARebootEnded_canBeCancelled() throws InterruptedException {
+        rebootDuringTheReset();
+        assertThat(script.drop(SERVER, "7")).contains("n1: started again with its former data");
+        assertThat(database()).isEqualTo("original\n");
+    }
+
+    @Test
+    void resetThatARebootEnded_runsAgain_andAFinishedOneDoesNot() throws InterruptedException {
+        rebootDuringTheReset();
+        step("reset", "");
+        assertThat(output(ShellCommand.script("cat /run/started; rm /run/started")))
+                .contains("--cluster-reset");
+        output(ShellCommand.of("rm", DATA + "/server/db/reset-flag"));
+        step("reset", "");
+        assertThat(output(ShellCommand.of("cat", "/run/started"))).isEmpty();
+    }
+
+    @Test
+    void flagOfAnotherReset_forbidsAResetButNoRestore() throws InterruptedException {
+        output(ShellCommand.script("touch /var/lib/k3s/server/db/reset-flag; echo saved >/var/lib/one"));
+        assertThatThrownBy(() -> step("reset", "")).hasMessageContaining("reset-flag");
+        step("reset", "/var/lib/one");
+        assertThat(database()).isEqualTo("changed\n");
+    }
+
+    private List<String> oldDatabases() throws InterruptedException {
+        return output(ShellCommand.script("ls /var/lib/k3s/server/db | grep etcd-old"))
+                .lines()
+                .toList();
+    }
+
+    @Test
+    void databaseThatARestoreRenames_isDeletedOnlyByADrillOrARollback() throws InterruptedException {
+        output(ShellCommand.script("echo saved >/var/lib/one; touch /run/fails"));
+        assertThatThrownBy(() -> step("reset", "/var/lib/one")).satisfies(error(KubernetesError.RECOVERY_FAILED));
+        assertThat(oldDatabases()).isEmpty();
+        assertThat(database()).isEqualTo("original\n");
+
+        output(ShellCommand.of("rm", "/run/fails"));
+        step("reset", "/var/lib/one");
+        step("clear", "");
+        List<String> operators = oldDatabases();
+        assertThat(operators).hasSize(1);
+
+        id = "drill-8";
+        stopAndCopy();
+        step("reset", "/var/lib/one");
+        assertThat(oldDatabases()).isEqualTo(operators);
+    }
+
+    @Test
+    void serverThatRanAfterItsReset_isNeverRolledBack() throws InterruptedException {
+        rebootDuringTheReset();
         output(ShellCommand.script("rm /var/lib/k3s/server/db/reset-flag; touch /run/fails"));
         assertThat(script.drop(SERVER, "7")).isEmpty();
         assertThatThrownBy(() -> step("reset", "")).satisfies(error(KubernetesError.RECOVERY_FAILED));

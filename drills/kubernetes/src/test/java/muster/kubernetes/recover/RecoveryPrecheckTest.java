@@ -29,10 +29,12 @@ class RecoveryPrecheckTest {
     private Shell.Result file =
             new Shell.Result(0, Base64.getEncoder().encodeToString(SnapshotFileTest.snapshot(9)), "");
 
+    private String facts = "room 1000000000\n";
+
     private String check(RecordedServer survivor, RecordedServer other, String snapshot) throws InterruptedException {
         ShellOnlyAccess access = node -> (command, limit) ->
                 RecordedServer.answers(command) ? (node.equals("n1") ? survivor : other).run(command, limit) : file;
-        return RecoveryPrecheck.require(access, SERVERS, "n1", snapshot);
+        return RecoveryPrecheck.require(access, SERVERS, MemberReport.of("n1", facts), snapshot);
     }
 
     static Stream<Arguments> obstacles() {
@@ -65,6 +67,29 @@ class RecoveryPrecheckTest {
         RecordedServer other =
                 installed().environment("K3S_TOKEN=x").state("no-token-file yes\nread-only-units yes\nlacks ip\n");
         assertThat(check(survivor, other, "")).isEmpty();
+    }
+
+    @Test
+    void resetFlag_forbidsAResetButNoRestore() throws InterruptedException {
+        facts += "flag yes\n";
+        assertThatThrownBy(() -> check(installed(), installed(), ""))
+                .satisfies(error(KubernetesError.SERVER_ALREADY_RESET))
+                .isInstanceOfSatisfying(
+                        UserException.class,
+                        e -> assertThat(e.remedy())
+                                .endsWith("ssh n1 sudo rm /var/lib/rancher/k3s/server/db/reset-flag"));
+        assertThat(check(installed(), installed(), "/monday")).isEqualTo("/monday");
+    }
+
+    @Test
+    void restore_needsSpaceForTheRestoredDatabase_andTwiceForAZip() throws InterruptedException {
+        facts = "room %d\n".formatted((64 << 20) + SnapshotFileTest.snapshot(9).length);
+        assertThat(check(installed(), installed(), "/monday")).isEqualTo("/monday");
+        assertThatThrownBy(() -> check(installed(), installed(), "/monday.zip"))
+                .satisfies(error(KubernetesError.NO_SPACE_FOR_BACKUP));
+        facts = "room %d\n".formatted(64 << 20);
+        assertThatThrownBy(() -> check(installed(), installed(), "/monday"))
+                .satisfies(error(KubernetesError.NO_SPACE_FOR_BACKUP));
     }
 
     @Test

@@ -82,13 +82,6 @@ class SurvivorSelectionTest {
     }
 
     @Test
-    void survivorWithResetFlag_isRefused() {
-        MemberReport resetFlag = MemberReport.of("n1", "unit inactive\nwal yes\nflag yes\nterm 4\nindex 9\n" + ROOM);
-        assertThatThrownBy(() -> survivor(resetFlag, wiped("n2"), wiped("n3")))
-                .satisfies(error(KubernetesError.SERVER_ALREADY_RESET));
-    }
-
-    @Test
     void survivorWithoutDiskSpace_isRefused() {
         MemberReport full =
                 MemberReport.of("n1", "unit active\nwal yes\ndatabase 500000000\nterm 4\nindex 9\nroom 400000000\n");

@@ -83,8 +83,8 @@ public final class QuorumRecoveryPlanner {
                     SiteError.SURVIVOR_IS_LOST.with(chosen.node()),
                     "name another --survivor, or leave out that --lost");
         }
-        String snapshot = RecoveryPrecheck.require(
-                access, servers, chosen.node(), Objects.requireNonNullElse(choices.snapshot(), ""));
+        String snapshot =
+                RecoveryPrecheck.require(access, servers, chosen, Objects.requireNonNullElse(choices.snapshot(), ""));
         Instant now = Instant.now();
         return new RecoveryEntry.Started(
                 NAME.format(now), cluster.name(), now, chosen.node(), snapshot, servers, reports, cluster.ssh(found));
