@@ -49,9 +49,7 @@ runbook:
         Make space with what is not etcd's: old journals, unused images (`k3s crictl rmi --prune`), snapshots that have been copied elsewhere.
         Never delete anything below `member/wal` or `member/snap`: that is acknowledged data.
       where: member
-      change: |
-        df --output=pcent /var/log | grep -qE '9[0-9]%|100%' || refuse "the journal is not on a full disk: make space elsewhere"
-        journalctl --vacuum-size=200M
+      change: "{vacuum-journal}"
     - do: Start the member. It replays its log, and fetches the rest from the leader.
       where: member
       change: "{etcd-start}"

@@ -52,11 +52,13 @@ runbook:
       change: "{etcd-retire}"
     - do: |
         Remove the dead member first. Adding before removing makes four voters of which three must agree, with three alive: the next mistake
-        stops all writes.
+        stops all writes. A removal cannot be undone: the member's data can never run again, and it must copy all from the others.
       where: survivor
       change: "{etcd-remove}"
     - do: |
-        Move its old data away, and let it join as a learner. A learner has no vote, so a wrong address does no harm.
+        Move its old data away, and let it join as a learner. A learner has no vote, so a wrong address does no harm. Nothing is deleted: the
+        block prints where the data is, from where you can move it back. On a reinstalled K3s server, first delete the secret
+        `NAME.node-password.k3s` in `kube-system`, or K3s rejects the node.
       where: member
       change: "{etcd-add}"
     - do: |
@@ -69,3 +71,6 @@ runbook:
       run: etcdctl member list -w table
   after: |
     If a step failed, the cluster is no worse than before, as long as nobody touched a second member. Delete the old data when nobody misses it.
+
+    On K3s, the Node stays, with its labels and taints. Delete it only if its machine is off for good, or after `k3s-killall.sh` there. Containers
+    outlive a stopped K3s, and Kubernetes starts the pods of a deleted Node elsewhere: a PostgreSQL primary could run twice.

@@ -59,6 +59,8 @@ runbook:
     - k3s-stop-others
     - do: |
         Copy the survivor's data, and reset it. The reset runs with the unit's own flags, files and environment, but without a server to join.
+        It drops all other members, and with them the writes that only they had. To undo it before the next step, put the copy `db.before-TIME`
+        in the place of `db`.
       where: survivor
       change: "{k3s-reset}"
     - k3s-rejoin

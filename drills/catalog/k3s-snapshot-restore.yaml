@@ -63,10 +63,13 @@ runbook:
     - k3s-stop-others
     - do: |
         Copy the survivor's data, and restore the snapshot. This runs with the unit's own flags, files and environment, but without a server to
-        join and without S3. Download a snapshot from S3 first.
+        join and without S3. Download a snapshot from S3 first. All changes since the snapshot are lost. To undo it before the next step, put
+        the copy `db.before-TIME` in the place of `db`.
       where: survivor
       change: "{k3s-restore}"
     - k3s-rejoin
   verify: [k3s-healthy]
   after: |
     Revisions go back too, or jump ahead: restart controllers and operators that keep a cache. Delete pods and volumes that Kubernetes no longer knows.
+
+    When nobody misses anything, delete the former databases below `server`: `db.before-*`, `db.old-*`, and K3s's own `db/etcd-old-*`.

@@ -44,9 +44,7 @@ runbook:
   mitigate:
     - do: Let the time service correct a small difference slowly.
       where: primary
-      change: |
-        systemctl is-active --quiet systemd-timesyncd || refuse "another service keeps the time here, or none"
-        systemctl restart systemd-timesyncd
+      change: "{restart-time-service}"
     - do: |
         If the clock is far off, first stop the programs that write times that matter. Then set the clock. PostgreSQL needs no restart.
   verify:

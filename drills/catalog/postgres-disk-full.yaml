@@ -46,9 +46,7 @@ runbook:
         Make space outside the data directory: old journals, dumps. Or enlarge the file system. Never delete anything below `pg_wal`, and never run
         `pg_resetwal`: that is acknowledged data.
       where: primary
-      change: |
-        df --output=pcent /var/log | grep -qE '9[0-9]%|100%' || refuse "the journal is not on a full disk: make space elsewhere"
-        journalctl --vacuum-size=200M
+      change: "{vacuum-journal}"
     - do: Start the server, unless a standby was promoted meanwhile. It replays its log by itself.
       where: primary
       change: "{postgres-start}"

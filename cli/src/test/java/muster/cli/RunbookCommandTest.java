@@ -122,7 +122,7 @@ class RunbookCommandTest {
     void page_isPrintedForAKindOfSite() throws Exception {
         assertThat(muster("runbook", "postgres-failover").out()).contains("pg_lsclusters");
         assertThat(muster("runbook", "postgres-failover", "--for", "k3s").out()).contains("kubectl exec");
-        assertThat(muster("runbook", "etcd-leader-kill", "--site", "lab").out()).contains("$LAB/m1/log");
+        assertThat(muster("runbook", "etcd-leader-kill", "--site", "lab").out()).contains("$LAB/$HERE/log");
         Typed refused = muster("runbook", "k3s-server-kill", "--for", "hosts");
         assertThat(refused.exit()).isEqualTo(Exit.USAGE);
         assertThat(refused.err()).contains("needs K3s", "muster runbook k3s-server-kill");

@@ -86,7 +86,7 @@ public final class PageCommandRunner {
     List<String> variables(Map<String, String> roles) {
         return rename(setup, roles)
                 .lines()
-                .filter(line -> line.startsWith("export "))
+                .filter(line -> line.startsWith("export ") && line.contains("="))
                 .toList();
     }
 
@@ -119,7 +119,7 @@ public final class PageCommandRunner {
             case PRIMARY, OLD_PRIMARY, LOSER -> List.of("p1");
             case STANDBY, NEW_PRIMARY, WINNER -> List.of("p2");
             case MEMBER -> List.of(postgres ? "p1" : "m1");
-            case EACH -> postgres ? List.of("p1", "p2") : List.of("m1");
+            case EACH -> postgres ? List.of("p1", "p2") : List.of("m1", "m2", "m3");
             case OTHERS -> List.of("m1", "m3");
             case ANY, SURVIVOR -> List.of(postgres ? "p2" : "m2");
         };

@@ -148,6 +148,27 @@ final class DebianPagesTest {
     }
 
     @Test
+    void changingBlocks_stopOnEveryWrongServer() {
+        replicate(false);
+        Map<String, String> swapped = Map.of(
+                "PRIMARY",
+                "db2",
+                "STANDBY",
+                "db1",
+                "OLD_PRIMARY",
+                "db2",
+                "NEW_PRIMARY",
+                "db1",
+                "LOSER",
+                "db2",
+                "WINNER",
+                "db1");
+        assertThat(new WrongServers(hosts(), PAIR, List.of("db3"), swapped)
+                        .assertAllStop(SiteKind.hosts, true, DebianPagesTest::state))
+                .isGreaterThan(30);
+    }
+
+    @Test
     void failover_startsNoServerThatWasNotRewound() {
         replicate(true);
         hosts().sh("db1", CRASH);
@@ -242,6 +263,10 @@ final class DebianPagesTest {
         return new PastedPage(forHosts(Path.of("../drills/catalog", drill + ".yaml")), hosts(), MEMBERS, values);
     }
 
+    private static String etcdState(String host) {
+        return hosts().sh(host, "ls /var/lib/etcd /var/tmp; cksum /etc/default/etcd; systemctl show etcd -p MainPID");
+    }
+
     @Test
     void etcdPages_replaceRestartAndCompactMembers() {
         MEMBERS.forEach((address, host) -> hosts().sh(host, """
@@ -251,24 +276,38 @@ final class DebianPagesTest {
                 ETCD_LISTEN_CLIENT_URLS=http://%1$s:2379,http://127.0.0.1:2379
                 ETCD_ADVERTISE_CLIENT_URLS=http://%1$s:2379
                 ETCD_INITIAL_CLUSTER=db1=http://192.0.2.1:2380,db2=http://192.0.2.2:2380,db3=http://192.0.2.3:2380
+                ETCD_DATA_DIR=/var/lib/etcd/%2$s
                 ETCD_HEARTBEAT_INTERVAL=500
                 ETCD_ELECTION_TIMEOUT=5000
                 END
-                systemctl start --no-block etcd""".formatted(address)));
+                systemctl start --no-block etcd""".formatted(address, host)));
         hosts().await("db2", "etcdctl put kept yes && etcdctl endpoint health --cluster");
-        PastedPage replace = etcdPage("etcd-member-replace", Map.of("MEMBER", "192.0.2.1", "SURVIVOR", "192.0.2.2"));
-        replace.assertStops("db1", replace.blocks("Mitigate").get(1), "is healthy");
+        Map<String, String> roles = Map.of("MEMBER", "192.0.2.3", "SURVIVOR", "192.0.2.2");
+        Map<String, String> values = new HashMap<>(roles);
+        values.put("ETCDCTL_ENDPOINTS", "http://192.0.2.1:2379,http://192.0.2.2:2379,http://192.0.2.3:2379");
+        assertThat(new WrongServers(hosts(), MEMBERS, List.of(), values)
+                        .assertAllStop(SiteKind.hosts, false, DebianPagesTest::etcdState))
+                .isGreaterThan(15);
+        PastedPage replace = etcdPage("etcd-member-replace", roles);
+        replace.assertStops("db3", replace.blocks("Mitigate").get(1), "is healthy");
         replace.assertStops("db2", replace.blocks("Mitigate").get(2), "still runs");
 
-        hosts().sh("db1", "systemctl stop etcd; rm -r /var/lib/etcd/default/member");
+        hosts().sh("db3", "systemctl stop etcd; rm -r /var/lib/etcd/db3/member");
         hosts().await("db2", "etcdctl endpoint health");
-        PastedPage restart = etcdPage("etcd-rolling-restart", Map.of("MEMBER", "192.0.2.3"));
-        restart.assertStops("db3", restart.blocks("Mitigate").getLast(), "the quorum needs this server");
-        PastedPage down = etcdPage("etcd-follower-kill", Map.of("MEMBER", "192.0.2.1"));
-        down.assertStops("db1", down.blocks("Mitigate").getLast(), "no data here");
-        replace.followAllAfterSlips(host ->
-                hosts().sh(host, "ls /var/lib/etcd /var/tmp; cksum /etc/default/etcd; systemctl show etcd -p MainPID"));
-        assertThat(hosts().sh("db1", "etcdctl get kept --print-value-only --consistency=s"))
+        PastedPage restart = etcdPage("etcd-rolling-restart", Map.of("MEMBER", "192.0.2.2"));
+        restart.assertStops("db2", restart.blocks("Mitigate").getLast(), "the quorum needs this server");
+        PastedPage down = etcdPage("etcd-follower-kill", Map.of("MEMBER", "192.0.2.3"));
+        down.assertStops("db3", down.blocks("Mitigate").getLast(), "no data here");
+        replace.assertStops("db3", replace.blocks("Mitigate").get(3), "still a member");
+        PastedPage byName = new PastedPage(
+                forHosts(Path.of("../drills/catalog/etcd-member-replace.yaml")),
+                hosts(),
+                MEMBERS,
+                Map.of("MEMBER", "db3", "SURVIVOR", "192.0.2.2"));
+        byName.assertStops("db2", byName.blocks("Mitigate").get(2), "as it is written there");
+        byName.assertStops("db3", byName.blocks("Mitigate").get(3), "still a member");
+        replace.followAllAfterSlips(DebianPagesTest::etcdState);
+        assertThat(hosts().sh("db3", "etcdctl get kept --print-value-only --consistency=s"))
                 .isEqualTo("yes");
 
         restart.follow(restart.blocks("Mitigate").getLast());

@@ -17,11 +17,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import muster.pages.runbook.SiteKind;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Pastes the pages that reset, restore or replace a server's data, on the servers n1, n2 and n3 of MUSTER_TEST_SSH_CONFIG. n1 is the server that
@@ -56,8 +59,10 @@ final class K3sPagesTest {
 
     @AfterAll
     static void remove() {
-        NODES.forEach(node ->
-                HOSTS.sh(node, "rm -rf %s %2$s/db.before-* %2$s/db.old-* /root/pasted*".formatted(ETCDCTL, SERVER)));
+        NODES.forEach(node -> HOSTS.sh(
+                node,
+                "rm -rf %s %2$s/db.before-* %2$s/db.old-* %2$s/db/etcd-old-* %2$s/db/reset.log /root/pasted*"
+                        .formatted(ETCDCTL, SERVER)));
         HOSTS.sh(
                 "n1",
                 "kubectl delete configmap -n default --ignore-not-found pasted-reset pasted-replace pasted-saved");
@@ -73,16 +78,20 @@ final class K3sPagesTest {
         return Objects.requireNonNull(ADDRESSES.get(node));
     }
 
-    private static PastedPage page(String name, Map<String, String> values) {
+    private static Map<String, String> withEndpoints(Map<String, String> values) {
         Map<String, String> all = new HashMap<>(values);
         all.put(
                 "ETCDCTL_ENDPOINTS",
                 ADDRESSES.values().stream().map("https://%s:2379"::formatted).collect(Collectors.joining(",")));
-        return new PastedPage(
-                PastedPage.shipped(name),
-                HOSTS,
-                NODES.stream().collect(Collectors.toMap(K3sPagesTest::address, node -> node)),
-                all);
+        return all;
+    }
+
+    private static Map<String, String> byAddress() {
+        return NODES.stream().collect(Collectors.toMap(K3sPagesTest::address, node -> node));
+    }
+
+    private static PastedPage page(String name, Map<String, String> values) {
+        return new PastedPage(PastedPage.shipped(name), HOSTS, byAddress(), withEndpoints(values));
     }
 
     private static String settings(String node) {
@@ -123,6 +132,25 @@ final class K3sPagesTest {
         HOSTS.sh("n3", "kubectl get configmap -n default pasted-reset");
         HOSTS.sh("n1", LOSE);
         HOSTS.sh("n2", LOSE);
+        List<String> blocks = page.blocks("Mitigate");
+        String lost = state("n1");
+        page.assertStops("n1", blocks.get(4), address("n3") + " does not");
+        assertThat(state("n1")).isEqualTo(lost);
+
+        // Like a K3s whose reset a signal ends, this program leaves the flag, and ends with 0.
+        page.follow(blocks.subList(0, 2));
+        String aborts = "/etc/systemd/system/k3s.service.d/pasted.conf";
+        HOSTS.sh("n3", """
+                echo 'touch %1$s/db/reset-flag' >/root/pasted-abort
+                mkdir -p $(dirname %2$s)
+                printf '[Service]\\nExecStart=\\nExecStart=/bin/sh /root/pasted-abort\\n' >%2$s""".formatted(SERVER, aborts));
+        try {
+            page.assertStops("n3", blocks.get(2), "has not finished");
+        } finally {
+            HOSTS.sh("n3", "rm %s; systemctl daemon-reload".formatted(aborts));
+        }
+        HOSTS.sh("n3", "test -e %s/db/reset-flag".formatted(SERVER));
+        page.assertStops("n3", blocks.get(3), "no reset has finished");
         page.followAllAfterSlips(K3sPagesTest::state);
         assertWhole("pasted-reset", settings);
     }
@@ -144,6 +172,7 @@ final class K3sPagesTest {
         Map<String, String> values = new HashMap<>(Map.of("SURVIVOR", address("n2"), "SNAPSHOT", "/root/pasted.zip"));
         page("k3s-snapshot-restore", values).assertAllStop();
 
+        HOSTS.sh("n2", "touch %s/db/reset-flag".formatted(SERVER));
         String s3 = "/etc/rancher/k3s/config.yaml.d/pasted.yml";
         HOSTS.sh("n2", "mkdir -p /etc/rancher/k3s/config.yaml.d; echo 'etcd-s3: true' >" + s3);
         try {
@@ -157,18 +186,38 @@ final class K3sPagesTest {
     }
 
     @Test
-    void replace_ofTheFirstServer_joinsAndStartsNoEmptyCluster() {
+    void changingBlocks_stopOnEveryWrongServer() {
+        Map<String, String> values = withEndpoints(Map.of("MEMBER", address("n3"), "SURVIVOR", address("n2")));
+        assertThat(new WrongServers(HOSTS, byAddress(), List.of(), values)
+                        .assertAllStop(SiteKind.k3s, false, K3sPagesTest::state))
+                .isGreaterThan(25);
+    }
+
+    /** The first server has lost its data, and would begin an empty cluster. The third one still has its data. */
+    @ParameterizedTest
+    @CsvSource({"n1, n2, true", "n3, n1, false"})
+    void replace_joinsAndKeepsTheNode(String member, String survivor, boolean lost) {
         List<String> settings = NODES.stream().map(K3sPagesTest::settings).toList();
         mark("pasted-replace");
-        PastedPage page = page("etcd-member-replace", Map.of("MEMBER", address("n1"), "SURVIVOR", address("n2")));
-        page.assertStops("n1", page.blocks("Mitigate").get(1), "is healthy");
-        page.assertStops("n2", page.blocks("Mitigate").get(2), "still runs");
+        String uid = "kubectl get node %s -o 'jsonpath={.metadata.uid}'".formatted(member);
+        String node = HOSTS.sh(survivor, uid);
+        PastedPage page = page("etcd-member-replace", Map.of("MEMBER", address(member), "SURVIVOR", address(survivor)));
+        List<String> blocks = page.blocks("Mitigate");
+        page.assertStops(member, blocks.get(1), "is healthy");
+        page.assertStops(survivor, blocks.get(2), "still runs");
 
-        HOSTS.sh("n1", LOSE);
+        HOSTS.sh(member, lost ? LOSE : "systemctl stop k3s");
         mark("pasted-replace");
-        PastedPage down = page("etcd-quorum-loss", Map.of("MEMBER", address("n1")));
-        down.assertStops("n1", down.blocks("Mitigate").getLast(), "empty cluster");
-        page.followAllAfterSlips(K3sPagesTest::state);
+        String stopped = state(member);
+        page.assertStops(member, blocks.get(3), "still a member");
+        assertThat(state(member)).isEqualTo(stopped);
+        if (lost) {
+            PastedPage down = page("etcd-quorum-loss", Map.of("MEMBER", address(member)));
+            down.assertStops(member, down.blocks("Mitigate").getLast(), "empty cluster");
+        }
+        page.follow(blocks.subList(1, 3));
+        assertThat(page.followAllAfterSlips(K3sPagesTest::state)).contains("was removed already");
         assertWhole("pasted-replace", settings);
+        assertThat(HOSTS.sh(survivor, uid)).isEqualTo(node);
     }
 }

@@ -65,6 +65,14 @@ final class PastedPage {
         return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
     }
 
+    List<String> changingBlocks() {
+        return BLOCK.matcher(page)
+                .results()
+                .map(block -> block.group(1))
+                .filter(block -> block.startsWith("# changes ") || block.startsWith("# writes "))
+                .toList();
+    }
+
     /** Pastes the variables and one block. The shell must be open afterwards; the result has the block's exit code. */
     Printed paste(String host, String block) {
         Printed printed = hosts.type(
@@ -106,21 +114,20 @@ final class PastedPage {
     }
 
     /**
-     * Follows Mitigate and Verify, but first pastes each block of Mitigate on a server that it does not name.
+     * Follows Mitigate and Verify, but first pastes each block of Mitigate on each server that it does not name.
      *
      * @param state describes a host; it must be the same after the wrong paste
      */
     String followAllAfterSlips(UnaryOperator<String> state) {
         StringBuilder all = new StringBuilder();
         for (String block : blocks("Mitigate")) {
-            String wrong = hostsByAddress.values().stream()
-                    .sorted()
-                    .filter(host -> !named(block).contains(host))
-                    .findFirst()
-                    .orElseThrow();
-            String before = state.apply(wrong);
-            assertStops(wrong, block, "wrong server");
-            assertThat(state.apply(wrong)).as(block).isEqualTo(before);
+            List<String> wrong = wrongHosts(block);
+            assertThat(wrong).as(block).isNotEmpty();
+            for (String host : wrong) {
+                String before = state.apply(host);
+                assertStops(host, block, "wrong server");
+                assertThat(state.apply(host)).as(block).isEqualTo(before);
+            }
             all.append(follow(block));
         }
         return all + follow(blocks("Verify"));
@@ -135,6 +142,17 @@ final class PastedPage {
         Printed printed = paste(host, block);
         assertThat(printed.exit()).as("%s: %s%s", host, block, printed.text()).isNotZero();
         assertThat(printed.text()).as("%s: %s", host, block).contains("STOP: ", reason);
+    }
+
+    /** Returns the servers of the cluster on which a block must not run. */
+    List<String> wrongHosts(String block) {
+        String heading = block.lines().findFirst().orElseThrow();
+        return heading.contains("on any server") || heading.contains("with kubectl")
+                ? List.of()
+                : hostsByAddress.values().stream()
+                        .sorted()
+                        .filter(host -> !named(block).contains(host))
+                        .toList();
     }
 
     /** Returns the hosts that the first line of a block names. */

@@ -192,13 +192,12 @@ steps:
   k3s-rejoin:
     - do: Start the survivor. Writes work again, with one voter that tolerates nothing.
       where: survivor
-      change: |
-        [ -e "$DATA_DIR/server/db/reset-flag" ] || refuse "this server was not reset, or was started since"
-        {etcd-start}
-        wait_until 300 is_serving 127.0.0.1 || refuse "it does not serve yet: read journalctl -u k3s -n 50"
+      change: "{k3s-start-survivor}"
     - do: |
-        Let the other servers join, one at a time. Their old data is moved away, and must never run again. On a reinstalled machine, install K3s
-        with `INSTALL_K3S_SKIP_START=true` first, and set `JOIN_TOKEN`.
+        Let the other servers join, one at a time. Each moves its data and its local snapshots to `server/db.old-TIME`; what only that data has
+        is then missing from the cluster. To go back to it, stop K3s on all servers, move `db` from there back to `server`, and follow this page
+        with that server as the survivor. Never start it beside the rebuilt cluster. On a reinstalled machine, install K3s with
+        `INSTALL_K3S_SKIP_START=true` first, and set `JOIN_TOKEN`.
       where: others
       change: "{k3s-join}"
   k3s-stop-others:

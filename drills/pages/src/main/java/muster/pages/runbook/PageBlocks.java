@@ -70,7 +70,7 @@ public final class PageBlocks {
         String used = Stream.of(Part.values())
                 .flatMap(part -> steps(part).stream().map(step -> block(part, step)))
                 .collect(Collectors.joining("\n"));
-        String definitions = commands.definitions(used, names(Where.ANY));
+        String definitions = commands.definitions(used, names());
         return definitions.isEmpty() ? "" : PageCommand.SETUP + "\n" + definitions;
     }
 
@@ -93,7 +93,7 @@ public final class PageBlocks {
     public String command(Part part, RunbookStep step) {
         return excuse(step).isPresent()
                 ? ""
-                : commands.fill(step.command(), names(role(part, step.where()))).strip();
+                : commands.fill(step.command(), names()).strip();
     }
 
     /** Returns the block of a step; empty if it has no command. */
@@ -173,16 +173,8 @@ public final class PageBlocks {
         };
     }
 
-    private Map<String, String> names(Where role) {
-        return Map.of(
-                "source", variable(source),
-                "joiner", variable(joiner),
-                "server", labServer(role),
-                "joiner-server", labServer(joiner));
-    }
-
-    private static String labServer(Where role) {
-        return PageCommand.beginsAsStandby(role) ? "p2" : "p1";
+    private Map<String, String> names() {
+        return Map.of("source", variable(source), "joiner", variable(joiner));
     }
 
     private static String variable(Where role) {

@@ -48,11 +48,6 @@ public record PageCommand(int line, String section, Where where, boolean changes
                 where, "on the " + where.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
-    /** Returns whether the PostgreSQL server of this role is a standby before a drill's fault. */
-    public static boolean beginsAsStandby(Where where) {
-        return where == Where.STANDBY || where == Where.NEW_PRIMARY || where == Where.WINNER;
-    }
-
     /** Returns the commands of a page, in its order. A block of several lines is one command. */
     public static List<PageCommand> of(String page) {
         List<PageCommand> commands = new ArrayList<>();

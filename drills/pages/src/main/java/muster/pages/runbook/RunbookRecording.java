@@ -83,9 +83,15 @@ public record RunbookRecording(
                         .replaceAll("\\b(?:[mnp]|db)[1-5]\\b", "one server");
     }
 
-    /** Returns a command without its guard, and without the user as whom psql runs. */
+    /** Returns a command without its guard, its double quotes and the user as whom psql runs. Earlier lab pages named the first server. */
     private static String essence(String block) {
-        return GUARD.matcher(block).replaceAll("").replace("runuser -u postgres -- psql ", "psql ");
+        return GUARD.matcher(block)
+                .replaceAll("")
+                .replace("runuser -u postgres -- psql ", "psql ")
+                .replaceAll("'(\\[-]-\\w+=[mp]1 )'", "$1")
+                .replaceAll("\\b[mp]1\\b", "\\$HERE")
+                .replace("//198.18.1.1:", "//$(this_server):")
+                .replace("\"", "");
     }
 
     /** Returns a copy with the figures of a recording from the lab; the same if that is none. */

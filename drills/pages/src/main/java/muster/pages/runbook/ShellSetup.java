@@ -28,7 +28,7 @@ final class ShellSetup {
             case k3s -> postgres ? K3S_POSTGRES : K3S_ETCD;
             case hosts -> HOSTS;
             case lab ->
-                "Open a shell on the server that a block names: `muster lab shell %s`."
+                "Open a shell on the server that a block names, such as `muster lab shell %s`."
                         .formatted(postgres ? "p1" : "m1");
         };
         return where + "\n" + PASTE;
