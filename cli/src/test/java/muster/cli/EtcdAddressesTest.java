@@ -57,7 +57,7 @@ class EtcdAddressesTest {
         String authority = folder.resolve("c").toString();
         run(
                 Map.of(),
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=m1 -addext subjectAltName=IP:127.0.0.1 -days 1 -keyout k -out c");
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=m1 -addext subjectAltName=IP:127.0.0.1 -days 90 -keyout k -out c");
         Process etcd = start(
                 Map.of(),
                 ("exec etcd --cert-file c --key-file k --bcrypt-cost 4 --listen-client-urls https://%1$s --advertise-client-urls https://%1$s"

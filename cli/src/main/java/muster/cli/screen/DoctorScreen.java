@@ -37,14 +37,15 @@ public final class DoctorScreen {
         return screen.toString();
     }
 
-    /** Formats a met requirement in columns. An unmet requirement uses the whole width, because it includes a command. */
+    /** Formats a met requirement in columns. One with a command uses the whole width. */
     private void row(StringBuilder screen, SiteFinding finding) {
-        if (finding.met()) {
+        if (finding.met() && finding.remedy().isEmpty()) {
             String text = Paragraph.labelled("  ✓ " + finding.name(), COLUMN, finding.found());
             screen.append(text.replaceFirst("✓", style.good("✓"))).append('\n');
             return;
         }
-        screen.append("  %s %s\n".formatted(style.bad("✗"), Paragraph.line(finding.name())));
+        screen.append("  %s %s\n"
+                .formatted(finding.met() ? style.warning("!") : style.bad("✗"), Paragraph.line(finding.name())));
         String text = finding.found() + "; next: " + finding.remedy();
         Paragraph.wrap(text, Paragraph.COLUMNS - INDENT)
                 .forEach(line -> screen.append(" ".repeat(INDENT)).append(line).append('\n'));

@@ -19,25 +19,32 @@ final class EtcdSection {
         status.findings().stream()
                 .filter(ClusterStatus.Finding::harmful)
                 .forEach(finding -> section.problem(finding.message()));
-        status.notChecked().forEach(section::notChecked);
+        status.findings().stream()
+                .filter(finding -> !finding.harmful() && finding.next() != null)
+                .forEach(finding -> section.warning(finding.message()));
+        status.missed().forEach(section::notChecked);
         status.next().forEach(section::next);
+        status.lastResorts().forEach(section::lastResort);
         section.table(wide ? addresses(status) : progress(status));
         section.detail("raft", status.raft());
         section.detail("served", status.served());
         status.localReads().forEach(text -> section.detail("reads", text));
         status.findings().stream()
-                .filter(finding -> !finding.harmful())
+                .filter(finding -> !finding.harmful() && finding.next() == null)
                 .forEach(finding -> section.detail("note", finding.message()));
+        section.notExamined(status.notExamined());
         return section;
     }
 
     private static String name(ClusterStatus status) {
-        return "%s · %s %s · %s%s"
+        return "%s · %s %s%s%s"
                 .formatted(
                         status.site(),
                         status.store(),
                         status.version(),
-                        Quantities.count(status.quorum().voters(), "voter"),
+                        status.votersKnown()
+                                ? " · " + Quantities.count(status.quorum().voters(), "voter")
+                                : "",
                         timers(status.timers()));
     }
 

@@ -26,13 +26,14 @@ final class NodesSection {
         StatusDocument.K3s k3s = status.k3s();
         boolean empty = status.nodes().isEmpty()
                 && status.findings().isEmpty()
-                && status.notChecked().isEmpty();
+                && status.missed().isEmpty();
         if (k3s == null && empty) {
             return Optional.empty();
         }
         StatusSection section = k3s == null ? hosts(status) : cluster(status, k3s);
         status.findings().forEach(section::problem);
-        status.notChecked().forEach(section::notChecked);
+        status.warnings().forEach(section::warning);
+        status.missed().forEach(section::notChecked);
         status.next().forEach(section::next);
         section.table(k3s == null ? units(status.nodes()) : nodes(status.nodes()));
         if (k3s != null) {
@@ -46,6 +47,7 @@ final class NodesSection {
             section.detail("tolerates", k3s.tolerance());
         }
         status.sharedNodes().forEach(text -> section.detail("shared node", text));
+        section.notExamined(status.notExamined());
         return Optional.of(section);
     }
 
@@ -69,7 +71,7 @@ final class NodesSection {
         if (!status.findings().isEmpty()) {
             return new StatusSection(name, Quantities.count(status.findings().size(), "problem"), 1);
         }
-        return status.notChecked().isEmpty()
+        return status.missed().isEmpty()
                 ? new StatusSection(name, "every unit is active", 0)
                 : new StatusSection(name, "not all checked", 2);
     }

@@ -33,6 +33,11 @@ final class StatusSection {
         line(urgent, "problem", text);
     }
 
+    /** Adds something that will be a problem, unless the step after it is taken. */
+    void warning(String text) {
+        line(urgent, "warning", text);
+    }
+
     /** Adds something that could not be checked, and why. */
     void notChecked(String text) {
         line(urgent, "not checked", text);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionErrors {
 
     static final String UNKNOWN_HOST = "unknown host: ";
+    static final String REFUSED = "Connection refused";
 
     private static final String PLAIN_TEXT =
             "ends the TLS handshake; if it speaks plain text, use http:// in its address";

@@ -58,11 +58,13 @@ record Credentials(
         if (authority == null) {
             return null;
         }
-        List<X509Certificate> authorities = certificates(authority, "the etcd server's CA certificate");
+        List<X509Certificate> authorities =
+                authorities(authority.toString(), certificates(authority, "the etcd server's CA certificate"));
         if (access.certificate() == null || access.key() == null) {
             return new Credentials(authorities, List.of(), null);
         }
-        List<X509Certificate> chain = certificates(access.certificate(), "an etcd client certificate");
+        List<X509Certificate> chain = valid(
+                access.certificate().toString(), certificates(access.certificate(), "an etcd client certificate"));
         PrivateKey key = key(access.key());
         matching(access.certificate().toString(), chain, access.key().toString(), key);
         return new Credentials(authorities, chain, key);
@@ -75,10 +77,12 @@ record Credentials(
      *     key
      */
     static Credentials of(EtcdKeys keys) {
+        String authority = keys.origin() + "/server-ca.crt";
         List<X509Certificate> authorities =
-                certificates(keys.origin() + "/server-ca.crt", new ByteArrayInputStream(ascii(keys.authority())));
+                authorities(authority, certificates(authority, new ByteArrayInputStream(ascii(keys.authority()))));
         String own = keys.origin() + "/client.crt";
-        List<X509Certificate> chain = certificates(own, new ByteArrayInputStream(ascii(keys.certificate())));
+        List<X509Certificate> chain =
+                valid(own, certificates(own, new ByteArrayInputStream(ascii(keys.certificate()))));
         try {
             PrivateKey key = PrivateKeys.read(keys.key());
             matching(own, chain, keys.origin() + "/client.key", key);
@@ -188,6 +192,18 @@ record Credentials(
         if (found.isEmpty()) {
             throw new UserException(EtcdError.NO_PEM_CERTIFICATE.with(file), "use a file that contains one");
         }
+        return found;
+    }
+
+    /** Leaves out the CAs that have expired, as a former one beside its successor has, unless all have. */
+    private static List<X509Certificate> authorities(String file, List<X509Certificate> found) {
+        List<X509Certificate> current = found.stream()
+                .filter(each -> each.getNotAfter().toInstant().isAfter(Instant.now()))
+                .toList();
+        return valid(file, current.isEmpty() ? found : current);
+    }
+
+    private static List<X509Certificate> valid(String file, List<X509Certificate> found) {
         Instant now = Instant.now();
         for (X509Certificate certificate : found) {
             Instant until = certificate.getNotAfter().toInstant();

@@ -1,16 +1,13 @@
 package muster.etcd;
 
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.stream.Collectors;
+import muster.engine.cluster.CertificateExpiry;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
 import muster.engine.history.StatusSample;
 import org.jspecify.annotations.Nullable;
@@ -18,29 +15,29 @@ import org.jspecify.annotations.Nullable;
 /** Derives the problems of a cluster from its members' answers. Performs no I/O. */
 final class EtcdDiagnosis {
 
-    private static final String FULL = "NOSPACE";
-    private static final String CORRUPT = "CORRUPT";
-
     private final Membership membership;
     private final RaftView raft;
-    private final EtcdCommands commands;
+    private final ProbedMembers probed;
+    private final EtcdSteps steps;
     private final MemberNames names;
     private final List<EtcdFinding> findings = new ArrayList<>();
 
-    private EtcdDiagnosis(Membership membership, RaftView raft, EtcdCommands commands, MemberNames names) {
+    private EtcdDiagnosis(
+            Membership membership, RaftView raft, ProbedMembers probed, EtcdCommands commands, MemberNames names) {
         this.membership = membership;
         this.raft = raft;
-        this.commands = commands;
+        this.probed = probed;
+        this.steps = new EtcdSteps(membership, commands);
         this.names = names;
     }
 
     /** Returns the findings, the most severe first. */
-    static List<EtcdFinding> of(Membership membership, RaftView raft, EtcdCommands commands, MemberNames names) {
-        EtcdDiagnosis diagnosis = new EtcdDiagnosis(membership, raft, commands, names);
+    static List<EtcdFinding> of(
+            Membership membership, RaftView raft, ProbedMembers probed, EtcdCommands commands, MemberNames names) {
+        EtcdDiagnosis diagnosis = new EtcdDiagnosis(membership, raft, probed, commands, names);
         membership.members().forEach(diagnosis::member);
         membership.strays().forEach(diagnosis::stray);
-        diagnosis.alarms();
-        diagnosis.data();
+        diagnosis.findings.addAll(new DataDiagnosis(membership, probed, diagnosis.steps, names).findings());
         diagnosis.twoClusters();
         diagnosis.majority();
         diagnosis.findings.sort(Comparator.comparing(EtcdFinding::kind));
@@ -52,72 +49,139 @@ final class EtcdDiagnosis {
         MemberAnswer answer = member.answer();
         if (status != null) {
             answering(member, status);
-            return;
-        }
-        if (member.answers()) {
-            // It refuses this user its status. The remark on the whole cluster says so.
-            return;
-        }
-        if (member.foreign()) {
-            add(
-                    EtcdFinding.Kind.OTHER_CLUSTER,
-                    "%s belongs to another cluster (%s), not to this one. Stop it, move its data directory away, and replace the member"
-                            .formatted(member.name(), cluster(Objects.requireNonNull(answer))),
-                    raft.serving()
-                            ? remove(member)
-                            : Suggestion.of(
-                                    "stop etcd at %s, and start the members that have the data of this cluster",
-                                    member.address()));
+        } else if (member.foreign()) {
+            foreign(member, Objects.requireNonNull(answer));
         } else if (!member.started()) {
+            neverStarted(member);
+        } else if (answer == null && !member.votes()) {
+            learner(member, "");
+        } else if (answer != null && !member.answers() && answer.reply() instanceof StatusReply.Failed failed) {
+            down(member, failed.why());
+        }
+    }
+
+    private void foreign(MemberView member, MemberAnswer answer) {
+        add(
+                EtcdFinding.Kind.OTHER_CLUSTER,
+                "%s belongs to another cluster (%s), not to this one: it was started with an empty or another data directory, or another server has its address"
+                        .formatted(member.name(), cluster(answer)),
+                raft.serving()
+                        ? Advice.afterCheck(
+                                steps.log(member),
+                                "the data that %s had in this cluster is lost".formatted(member.name()),
+                                steps.remove(member.entry().id()))
+                        : Advice.of(Suggestion.of(
+                                "stop etcd at %s, and start the members that have the data of this cluster",
+                                member.address())));
+    }
+
+    private void neverStarted(MemberView member) {
+        String added =
+                "a member was added at " + String.join(", ", member.entry().peers());
+        String vote = member.votes() ? "it counts as a voter" : "it is a learner and has no vote";
+        if (probed.connected(member)) {
+            // A member tells its name only after it has received the cluster's data.
+            add(EtcdFinding.Kind.NEVER_STARTED, "%s and is still joining; %s".formatted(added, vote), waiting());
+        } else if (raft.serving()) {
+            Advice remove = Advice.proven(steps.remove(member.entry().id()), "it holds no data");
             add(
                     EtcdFinding.Kind.NEVER_STARTED,
-                    "a member was added at %s and never started%s"
-                            .formatted(
-                                    String.join(", ", member.entry().peers()),
-                                    member.votes() ? "; it counts as a voter" : "; it is a learner and has no vote"),
-                    raft.serving() ? remove(member) : join(member));
-        } else if (answer != null && answer.reply() instanceof StatusReply.Failed failed) {
-            String why = EtcdStatusText.why(failed.why());
-            Suggestion next = switch (failed.why()) {
-                case StatusSample.ConnectionRefused _
-                when why.startsWith(ConnectionErrors.UNKNOWN_HOST) -> Suggestion.of("correct the name of the host");
-                case StatusSample.ConnectionRefused _, StatusSample.TimedOut _ ->
-                    commands.start(member.name(), member.address());
-                case StatusSample.InvalidResponse _, StatusSample.MemberState _ -> null;
-            };
-            add(EtcdFinding.Kind.MEMBER_DOWN, "%s: %s".formatted(member.name(), why), next);
+                    "%s and never started; %s. Start it, or remove it: %s".formatted(added, vote, remove.proof()),
+                    remove);
+        } else {
+            add(
+                    EtcdFinding.Kind.NEVER_STARTED,
+                    "%s and never started; %s".formatted(added, vote),
+                    member.votes() ? Advice.of(steps.join(member)) : null);
+        }
+    }
+
+    private void down(MemberView member, StatusSample.Response failure) {
+        String why = EtcdStatusText.why(failure);
+        String seen = "%s: %s".formatted(member.name(), why);
+        if (failure instanceof StatusSample.InvalidResponse) {
+            // The text names what to change.
+            add(EtcdFinding.Kind.MEMBER_DOWN, seen, null);
+        } else if (why.startsWith(ConnectionErrors.UNKNOWN_HOST)) {
+            add(EtcdFinding.Kind.MEMBER_DOWN, seen, Advice.of(Suggestion.of("correct the name of the host")));
+        } else if (probed.of(member).accepts()) {
+            boolean expired = CertificateExpiry.of(probed.of(member).peerChain(), Instant.now())
+                    .filter(expiry -> expiry.left().isNegative())
+                    .isPresent();
+            add(
+                    EtcdFinding.Kind.MEMBER_DOWN,
+                    seen
+                            + (expired
+                                    ? ". It runs, and cannot join its peers: its peer certificate has expired"
+                                    : ", but its port is open: it runs, and is paused, overloaded, or cannot join its peers"),
+                    Advice.of(steps.log(member)));
+        } else if (probed.connected(member)) {
+            add(
+                    EtcdFinding.Kind.MEMBER_DOWN,
+                    seen + ", but its peers are connected to it: it listens elsewhere, or a firewall is in the way",
+                    Advice.of(steps.log(member)));
+        } else if (why.contains(ConnectionErrors.REFUSED)) {
+            add(EtcdFinding.Kind.MEMBER_DOWN, seen, Advice.of(steps.start(member)));
+        } else {
+            add(
+                    EtcdFinding.Kind.MEMBER_DOWN,
+                    seen + ": its machine is off, or the network does not reach it",
+                    Advice.of(steps.log(member)));
         }
     }
 
     private void answering(MemberView member, EtcdMemberStatus status) {
-        if (!member.votes() && (status.leader() != 0 || raft.leaderId() == 0)) {
-            add(EtcdFinding.Kind.LEARNER, "%s is a learner and has no vote yet".formatted(member.name()), null);
-            return;
-        }
         if (raft.followers().contains(member)) {
             return;
         }
         MemberView leader = raft.leader();
         long behind =
                 leader == null ? 0 : Objects.requireNonNull(leader.status()).index() - status.index();
-        if (behind > RaftView.CATCHING_UP) {
+        boolean follows = status.leader() == raft.leaderId() && status.term() == raft.term();
+        if (!member.votes() && (follows || raft.leaderId() == 0)) {
+            if (behind > RaftView.CATCHING_UP) {
+                add(
+                        EtcdFinding.Kind.LEARNER,
+                        "%s is a learner, %d entries behind the leader, and has no vote yet"
+                                .formatted(member.name(), behind),
+                        waiting());
+            } else {
+                learner(member, leader == null ? "" : ", has caught up,");
+            }
+        } else if (follows && behind > RaftView.CATCHING_UP) {
             add(
                     EtcdFinding.Kind.CATCHING_UP,
                     "%s is %d entries behind the leader and cannot acknowledge new writes yet"
                             .formatted(member.name(), behind),
-                    Suggestion.of("wait, then check again: muster status"));
+                    waiting());
         } else if (raft.leaderId() != 0) {
             add(
                     EtcdFinding.Kind.NO_LEADER,
-                    "%s answers clients and %s: it may not reach its peers"
+                    "%s answers clients and %s: an election is under way, it does not reach its peers, or they reject it"
                             .formatted(
                                     member.name(),
                                     status.leader() == 0
                                             ? "has no leader"
                                             : "follows %s in term %d"
                                                     .formatted(names.of(status.leader()), status.term())),
-                    commands.connect(String.join(", ", member.entry().peers())));
+                    Advice.of(steps.log(member)));
         }
+    }
+
+    /** etcd refuses to promote a learner that is behind, so the step is safe also for one that was not asked. */
+    private void learner(MemberView member, String progress) {
+        boolean promotable = raft.serving() && membership.listed();
+        add(
+                EtcdFinding.Kind.LEARNER,
+                "%s is a learner%s and has no vote until it is promoted".formatted(member.name(), progress),
+                promotable
+                        ? Advice.of(steps.etcdctl(
+                                "member", "promote", member.entry().id()))
+                        : null);
+    }
+
+    private Advice waiting() {
+        return Advice.of(Suggestion.of("wait, then check again: %s", steps.again()));
     }
 
     private void stray(Membership.UnassignedAnswer unassigned) {
@@ -130,33 +194,20 @@ final class EtcdDiagnosis {
                 add(
                         EtcdFinding.Kind.OTHER_CLUSTER,
                         "%s belongs to another cluster (%s), not to this one".formatted(name, cluster(answer)),
-                        Suggestion.of("query each cluster separately: muster status --endpoints %s", url(answer)));
+                        Advice.of(Suggestion.of(
+                                "query each cluster separately: %s",
+                                steps.commands().inspect(List.of(url(answer))))));
             case NOT_LISTED -> notListed(answer);
             case UNKNOWN_ADDRESS ->
                 add(
                         EtcdFinding.Kind.UNKNOWN_ADDRESS,
-                        "%s does not answer, and no member has this address. To let it join again, move its data directory away and add it as a learner"
+                        "%s does not answer, and no member has this address: it is mistyped, or its member was removed or left out by a reset"
                                 .formatted(name),
-                        etcdctl(
-                                "member",
-                                "add",
-                                EtcdAddress.of(answer.asked().client()).host(),
-                                "--learner",
-                                "--peer-urls=" + peerUrl(answer)));
+                        Advice.afterCheck(
+                                steps.etcdctl("member", "list"),
+                                "%s was a member and is to join again".formatted(name),
+                                steps.rejoin(answer)));
         }
-    }
-
-    /** Returns the peer URL for a new member: the scheme and the port are those of the others. */
-    private String peerUrl(MemberAnswer answer) {
-        String like = membership.members().stream()
-                .flatMap(member -> member.entry().peers().stream())
-                .findFirst()
-                .orElse("http://host:2380");
-        String host = EtcdAddress.of(answer.asked().client()).host();
-        return like.replaceFirst(
-                "//.*:",
-                Matcher.quoteReplacement(
-                        "//%s:".formatted(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)));
     }
 
     /** A member with entries that the cluster lacks was not removed: the cluster was reset, or started empty after a loss of data. */
@@ -176,95 +227,21 @@ final class EtcdDiagnosis {
                                     name,
                                     more,
                                     newest.get().name()),
-                    Suggestion.of(
-                            "decide which data to keep, and stop etcd at the other: %s or %s",
-                            newest.get().address(), url(answer)));
+                    choose(newest.get().address(), url(answer)));
         } else {
             add(
                     EtcdFinding.Kind.REMOVED,
-                    "%s answers, and the cluster has removed it".formatted(name),
-                    Suggestion.of(
-                            "stop etcd at %s, and move its data directory away before it joins again", url(answer)));
+                    "%s answers, and is not in the member list: it was removed, or the cluster was reset or started anew without it"
+                            .formatted(name),
+                    Advice.afterCheck(
+                            Suggestion.of("stop etcd at %s, so that no client reads its old data", url(answer)),
+                            "the cluster has the right data, and %s is to join again".formatted(name),
+                            steps.rejoin(answer)));
         }
     }
 
     private static long applied(MemberView member) {
         return Objects.requireNonNull(member.status()).applied();
-    }
-
-    private void alarms() {
-        Map<String, List<String>> raised = new LinkedHashMap<>();
-        for (MemberView member : membership.members()) {
-            EtcdMemberStatus status = member.status();
-            if (status != null) {
-                status.alarms(names)
-                        .forEach(alarm -> raised.computeIfAbsent(alarm, missing -> new ArrayList<>())
-                                .add(member.name()));
-            }
-        }
-        raised.forEach((alarm, members) -> {
-            if (alarm.equals(FULL)) {
-                add(
-                        EtcdFinding.Kind.DATABASE_FULL,
-                        "etcd accepts no writes until its database has space again (alarm NOSPACE)",
-                        freeSpace());
-            } else if (alarm.startsWith(CORRUPT)) {
-                add(
-                        EtcdFinding.Kind.CORRUPT,
-                        "%s, as %s reports. Stop that member, empty its data directory, and replace it"
-                                .formatted(alarm, String.join(", ", members)),
-                        membership.members().stream()
-                                .filter(member -> alarm.endsWith(" " + member.name()))
-                                .findFirst()
-                                .map(this::remove)
-                                .orElse(null));
-            } else {
-                add(EtcdFinding.Kind.ERROR, "%s: %s".formatted(String.join(", ", members), alarm), null);
-            }
-        });
-    }
-
-    /** Compares the revisions of members that have applied the same entries. These determine the data completely. */
-    private void data() {
-        Map<Long, Map<Long, List<String>>> revisions = new TreeMap<>();
-        for (MemberView member : membership.members()) {
-            EtcdMemberStatus status = member.status();
-            if (status != null && Objects.requireNonNull(member.answer()).settled()) {
-                revisions
-                        .computeIfAbsent(status.applied(), missing -> new TreeMap<>())
-                        .computeIfAbsent(status.revision(), missing -> new ArrayList<>())
-                        .add(member.name());
-            }
-        }
-        revisions.forEach((applied, found) -> {
-            if (found.size() > 1) {
-                add(
-                        EtcdFinding.Kind.DIFFERENT_DATA,
-                        "after raft entry %d, %s: their data differs"
-                                .formatted(
-                                        applied,
-                                        found.entrySet().stream()
-                                                .map(each -> "%s %s revision %d"
-                                                        .formatted(
-                                                                String.join(", ", each.getValue()),
-                                                                each.getValue().size() == 1 ? "has" : "have",
-                                                                each.getKey()))
-                                                .collect(Collectors.joining(" and "))),
-                        replace(found.values()));
-            }
-        });
-    }
-
-    /** Suggests to remove a member whose data no other member has. If there is none, a person must choose. */
-    private Suggestion replace(Collection<List<String>> groups) {
-        int most = groups.stream().mapToInt(List::size).max().orElse(0);
-        return groups.stream()
-                .filter(group -> group.size() == 1 && most > 1)
-                .flatMap(group -> membership.members().stream()
-                        .filter(member -> member.name().equals(group.getFirst())))
-                .findFirst()
-                .map(this::remove)
-                .orElseGet(() -> Suggestion.of("decide which data to keep, and replace the other members"));
     }
 
     /** After {@code --force-new-cluster}, the other members can go on as a cluster of their own with the same id. */
@@ -287,13 +264,15 @@ final class EtcdDiagnosis {
                             EtcdFinding.Kind.TWO_CLUSTERS,
                             "%s serves without %s, which serves too: each misses the writes of the other"
                                     .formatted(one.asked().name(), other.asked().name()),
-                            Suggestion.of(
-                                    "decide which data to keep, and stop etcd at the other: %s or %s",
-                                    url(one), url(other)));
+                            choose(url(one), url(other)));
                     return;
                 }
             }
         }
+    }
+
+    private static Advice choose(String one, String other) {
+        return Advice.of(Suggestion.of("decide which data to keep, and stop etcd at the other: %s or %s", one, other));
     }
 
     private void majority() {
@@ -303,64 +282,70 @@ final class EtcdDiagnosis {
                     .filter(Objects::nonNull)
                     .noneMatch(MemberAnswer::serves);
             if (denied) {
-                add(EtcdFinding.Kind.READS_DENIED, "authentication is on, and etcd does not let this user read", null);
+                add(
+                        EtcdFinding.Kind.READS_DENIED,
+                        "authentication is on, and etcd does not let this user read; --user names another",
+                        null);
             }
             return;
         }
-        if (membership.members().stream().noneMatch(MemberView::answers)) {
+        // A learner serves no linearizable read, also in a healthy cluster.
+        if (!steps.possible()) {
             return;
         }
-        boolean lost = raft.lost(membership.members());
-        add(
-                lost ? EtcdFinding.Kind.NO_QUORUM : EtcdFinding.Kind.NOT_SERVING,
-                lost
-                        ? "writes have stopped: %d of %d voters must follow one leader, and %d do"
-                                .formatted(
-                                        raft.quorum().needed(),
-                                        raft.quorum().voters(),
-                                        raft.followers().size())
-                        : "no member served a linearizable read",
-                null);
+        if (membership.listed() && raft.lost(membership.members())) {
+            add(
+                    EtcdFinding.Kind.NO_QUORUM,
+                    "writes have stopped: %d of %d voters must follow one leader, and %d do"
+                            .formatted(
+                                    raft.quorum().needed(),
+                                    raft.quorum().voters(),
+                                    raft.followers().size()),
+                    regain());
+        } else {
+            add(EtcdFinding.Kind.NOT_SERVING, "no member served a linearizable read", regain());
+        }
     }
 
-    private Suggestion remove(MemberView member) {
-        return etcdctl("member", "remove", member.entry().id());
-    }
-
-    /** Without a majority, a member that was never started cannot be removed: it must start. */
-    private Suggestion join(MemberView member) {
-        String peers = membership.members().stream()
-                .filter(MemberView::started)
-                .map(each -> each.entry().name() + "="
-                        + String.join(",", each.entry().peers()))
-                .collect(Collectors.joining(","));
-        String own = String.join(",", member.entry().peers());
-        return Suggestion.of(
-                "start etcd there, with its client URLs: etcd --name new --listen-peer-urls %s --initial-advertise-peer-urls %s --initial-cluster %s --initial-cluster-state existing",
-                own, own, "%s,new=%s".formatted(peers, own));
-    }
-
-    private Suggestion freeSpace() {
-        long revision = membership.members().stream()
-                .map(MemberView::status)
+    /** Returns the way back to a majority: the cure of a member, and only then going on from the survivor with the longest log. */
+    private Advice regain() {
+        List<MemberView> voters =
+                membership.members().stream().filter(MemberView::votes).toList();
+        List<MemberView> answering = voters.stream().filter(MemberView::answers).toList();
+        Suggestion first = findings.stream()
+                .filter(finding -> finding.kind().concernsQuorum())
+                .sorted(Comparator.comparing(EtcdFinding::kind))
+                .map(EtcdFinding::advice)
                 .filter(Objects::nonNull)
-                .mapToLong(EtcdMemberStatus::revision)
-                .min()
-                .orElse(0);
-        return commands.etcdctl(
-                answering(),
-                List.of(List.of("compact", String.valueOf(revision)), List.of("defrag"), List.of("alarm", "disarm")));
-    }
-
-    private Suggestion etcdctl(String... words) {
-        return commands.etcdctl(answering(), List.of(List.of(words)));
-    }
-
-    private List<String> answering() {
-        return membership.members().stream()
-                .filter(member -> member.answers() && member.votes())
-                .map(MemberView::address)
+                .map(Advice::next)
+                .findFirst()
+                .orElseGet(() -> raft.leaderId() == 0
+                        ? steps.log(answering.getFirst())
+                        : Suggestion.of("%s --timeout 10s", steps.again()));
+        // A voter that was not asked, or that is known to run, may still be part of a majority.
+        List<MemberView> absent = voters.stream()
+                .filter(voter -> !voter.answers() && !voter.unasked() && !voter.foreign())
+                .filter(voter -> !probed.of(voter).accepts() && !probed.connected(voter))
+                .filter(voter -> voter.answer() == null
+                        || !(voter.answer().reply() instanceof StatusReply.Failed(StatusSample.InvalidResponse _)))
                 .toList();
+        Optional<MemberView> survivor = answering.stream()
+                .filter(voter -> voter.status() != null)
+                .max(Comparator.comparingLong(
+                        voter -> Objects.requireNonNull(voter.status()).index()));
+        return membership.listed()
+                        && survivor.isPresent()
+                        && !has(EtcdFinding.Kind.TWO_CLUSTERS)
+                        && voters.size() - absent.size() < raft.quorum().needed()
+                ? steps.orAlone(
+                        first,
+                        survivor.get(),
+                        absent.stream().map(MemberView::name).toList())
+                : Advice.of(first);
+    }
+
+    private boolean has(EtcdFinding.Kind kind) {
+        return findings.stream().anyMatch(finding -> finding.kind() == kind);
     }
 
     /** Returns the name under which the member of an answer is counted. */
@@ -381,7 +366,7 @@ final class EtcdDiagnosis {
         return answer.asked().client().toString();
     }
 
-    private void add(EtcdFinding.Kind kind, String message, @Nullable Suggestion next) {
-        findings.add(new EtcdFinding(kind, message, next));
+    private void add(EtcdFinding.Kind kind, String message, @Nullable Advice advice) {
+        findings.add(new EtcdFinding(kind, message, advice));
     }
 }

@@ -1,6 +1,6 @@
 package muster.etcd;
 
-import muster.engine.command.Suggestion;
+import muster.engine.command.Advice;
 import muster.engine.json.StoredNames;
 import muster.engine.run.ClusterStatus;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind
  * @param message one sentence with the names of the members
- * @param next the step that changes it; null if there is none to take now
+ * @param advice what changes it; null if there is no step to take now
  */
-record EtcdFinding(Kind kind, String message, @Nullable Suggestion next) {
+record EtcdFinding(Kind kind, String message, @Nullable Advice advice) {
 
-    /** The kinds, the most severe first. */
+    /** The kinds, the most severe first. Those after {@link #UNKNOWN_ADDRESS} leave a cluster healthy. */
     enum Kind {
         /** Too few voters are left for a majority. */
         NO_QUORUM("no quorum"),
@@ -40,10 +40,19 @@ record EtcdFinding(Kind kind, String message, @Nullable Suggestion next) {
         ERROR("degraded"),
         /** A member answers that the cluster has removed. */
         REMOVED("degraded"),
+        /** A member's disk has no room for the next file of its log. */
+        DISK_FULL("disk full"),
+        /** A certificate has ended, or ends within a day. */
+        CERTIFICATE_EXPIRY("certificate ends"),
         /** An address does not answer, and no member has it. */
         UNKNOWN_ADDRESS("serves"),
         /** A database has most of the size at which etcd refuses writes. */
-        NEAR_QUOTA(""),
+        NEAR_QUOTA("near its quota"),
+        DISK_LOW("little disk space"),
+        FILE_DESCRIPTORS("many open files"),
+        SLOW_DISK("slow disk"),
+        /** A certificate ends within 30 days. */
+        CERTIFICATE_NEAR_EXPIRY("certificate ends soon"),
         SAME_MEMBER(""),
         READS_DENIED(""),
         LEARNER("");
@@ -54,17 +63,38 @@ record EtcdFinding(Kind kind, String message, @Nullable Suggestion next) {
             this.headline = headline;
         }
 
-        /** Returns the cluster's state in a few words; empty for a remark about a healthy cluster. */
+        /** Returns the cluster's state in a few words; empty for a remark that does not concern its future. */
         String headline() {
             return headline;
         }
 
         boolean harmful() {
-            return !headline.isEmpty();
+            return compareTo(UNKNOWN_ADDRESS) <= 0;
+        }
+
+        /** Returns whether its cure can bring back a majority. */
+        boolean concernsQuorum() {
+            return switch (this) {
+                case TWO_CLUSTERS, OTHER_CLUSTER, MEMBER_DOWN, NO_LEADER, CATCHING_UP, NEVER_STARTED -> true;
+                default -> false;
+            };
+        }
+
+        /** Returns whether its step is safe beside any other. Of the rest, one is taken at a time: two removals can cost the quorum. */
+        boolean independent() {
+            return switch (this) {
+                case DISK_FULL, DISK_LOW, FILE_DESCRIPTORS, SLOW_DISK, CERTIFICATE_EXPIRY, CERTIFICATE_NEAR_EXPIRY ->
+                    true;
+                default -> false;
+            };
         }
     }
 
     ClusterStatus.Finding reported() {
-        return new ClusterStatus.Finding(StoredNames.kebab(kind.name()), kind.harmful(), message);
+        return new ClusterStatus.Finding(
+                StoredNames.kebab(kind.name()),
+                kind.harmful(),
+                message,
+                advice == null ? null : advice.next().text());
     }
 }

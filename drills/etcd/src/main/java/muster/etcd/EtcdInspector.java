@@ -1,15 +1,17 @@
 package muster.etcd;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.command.Advice;
+import muster.engine.command.Suggestion;
 import muster.engine.history.Outcome;
 import muster.engine.run.ClusterStatus;
 import muster.engine.run.Endpoints;
@@ -25,7 +27,7 @@ public final class EtcdInspector {
     private final EtcdStore store;
     private final EtcdCommands commands;
     private final MemberSurvey survey;
-    private final QuotaCheck quotas;
+    private final MemberProbes probes;
     private final Map<String, Long> lastResponseNanos = new HashMap<>();
     private List<ListedEtcdMember> listed = List.of();
 
@@ -39,7 +41,7 @@ public final class EtcdInspector {
         this.store = store;
         this.commands = commands;
         this.survey = new MemberSurvey(endpoints.members(), store.query());
-        this.quotas = new QuotaCheck(store.query());
+        this.probes = new MemberProbes(store.query());
     }
 
     /**
@@ -49,6 +51,11 @@ public final class EtcdInspector {
      * @throws InterruptedException if this thread is interrupted
      */
     public ClusterStatus inspect(Duration deadline) throws InterruptedException {
+        return inspect(deadline, EtcdHosts.UNSEEN);
+    }
+
+    /** Returns the same, with what a shell on the members' hosts has shown. */
+    public ClusterStatus inspect(Duration deadline, EtcdHosts hosts) throws InterruptedException {
         Membership membership = Membership.of(survey.ask(deadline));
         listed = membership.listed()
                 ? membership.members().stream().map(MemberView::entry).toList()
@@ -60,11 +67,20 @@ public final class EtcdInspector {
             }
         }
         RaftView raft = RaftView.of(membership.members());
-        List<EtcdFinding> findings = Stream.concat(
-                        EtcdDiagnosis.of(membership, raft, commands, names).stream(),
-                        quotas.check(membership, deadline).stream())
-                .sorted(Comparator.comparing(EtcdFinding::kind))
-                .toList();
+        ProbedMembers probed = probes.probe(membership, !hosts.certificatesRead(), deadline);
+        EtcdSteps steps = new EtcdSteps(membership, commands);
+        ResourceDiagnosis resources = new ResourceDiagnosis(membership, probed, hosts, steps);
+        List<EtcdFinding> findings = new ArrayList<>(EtcdDiagnosis.of(membership, raft, probed, commands, names));
+        findings.addAll(resources.findings());
+        List<String> notExamined = new ArrayList<>(resources.notExamined());
+        if (!hosts.certificatesRead()) {
+            CertificateDiagnosis certificates =
+                    new CertificateDiagnosis(membership, probed, store.credentials(), Instant.now());
+            findings.addAll(certificates.findings());
+            notExamined.addAll(certificates.notExamined());
+        }
+        findings.sort(Comparator.comparing(EtcdFinding::kind));
+        List<Advice> advised = advised(findings);
         List<String> notChecked = notChecked(membership);
         EtcdStatusText text = new EtcdStatusText(membership, raft, findings, names);
         return new ClusterStatus(
@@ -73,16 +89,22 @@ public final class EtcdInspector {
                 text.versions(),
                 endpoints.timers(),
                 raft.quorum(),
+                membership.listed(),
                 text.summary(notChecked),
                 raft.leaderId() == 0 ? null : names.of(raft.leaderId()),
                 rows(membership, raft),
                 text.leadership(),
                 served(membership, raft, deadline),
                 raft.serving(),
-                raft.serving() ? List.of() : localReads(membership, deadline),
+                raft.serving() || !steps.possible() ? List.of() : localReads(membership, deadline),
                 findings.stream().map(EtcdFinding::reported).toList(),
                 notChecked,
-                next(findings, membership));
+                notExamined,
+                next(advised, membership),
+                advised.stream()
+                        .map(Advice::lastResort)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     /** Returns etcd's own member list from the last inspection; empty if no member reported it. */
@@ -93,7 +115,7 @@ public final class EtcdInspector {
     private static List<String> notChecked(Membership membership) {
         List<String> notChecked = new ArrayList<>();
         String silent = membership.members().stream()
-                .filter(member -> member.answer() == null && member.started())
+                .filter(MemberView::unasked)
                 .map(MemberView::name)
                 .collect(Collectors.joining(", "));
         if (!silent.isEmpty()) {
@@ -101,31 +123,49 @@ public final class EtcdInspector {
         }
         boolean answered = membership.members().stream().anyMatch(MemberView::answers);
         if (answered && !membership.listed()) {
-            notChecked.add("cluster membership: no member returned the member list");
+            notChecked.add(
+                    membership.members().stream().anyMatch(member -> member.answers() && member.votes())
+                            ? "cluster membership: no member returned the member list"
+                            : "cluster membership and quorum: a learner tells neither");
         }
         return notChecked;
     }
 
-    private List<String> next(List<EtcdFinding> findings, Membership membership) {
-        Optional<String> step = findings.stream()
-                .filter(finding -> finding.kind().harmful() && finding.next() != null)
-                .findFirst()
-                .map(finding -> Objects.requireNonNull(finding.next()).text());
-        if (step.isPresent()) {
-            return List.of(step.get());
+    /** Returns the advice of the most severe finding that has one, and that of the findings which do not depend on it. */
+    private static List<Advice> advised(List<EtcdFinding> findings) {
+        List<Advice> advised = new ArrayList<>();
+        boolean taken = false;
+        boolean disk = false;
+        for (EtcdFinding finding : findings) {
+            Advice advice = finding.advice();
+            EtcdFinding.Kind kind = finding.kind();
+            boolean slow = kind == EtcdFinding.Kind.SLOW_DISK;
+            if (advice != null && (kind.independent() ? !(slow && disk) : !taken)) {
+                advised.add(advice);
+                taken |= !kind.independent();
+                disk |= slow;
+            }
         }
+        return advised;
+    }
+
+    private List<String> next(List<Advice> advised, Membership membership) {
+        List<String> next = new ArrayList<>();
         List<String> unasked = membership.members().stream()
-                .filter(member -> member.answer() == null && member.started())
+                .filter(MemberView::unasked)
                 .map(MemberView::address)
                 .toList();
-        if (unasked.isEmpty()) {
-            return List.of();
+        advised.forEach(advice -> next.add(advice.next().text()));
+        if (!unasked.isEmpty()) {
+            Stream<String> asked =
+                    endpoints.members().stream().map(member -> member.client().toString());
+            next.add(commands.inspect(Stream.concat(asked, unasked.stream()).toList())
+                    .text());
+        } else if (!membership.listed() && membership.members().stream().allMatch(member -> !member.votes())) {
+            next.add(Suggestion.of("ask a voter: %s", commands.inspect(List.of("URL")))
+                    .text());
         }
-        List<String> all = new ArrayList<>(endpoints.members().stream()
-                .map(member -> member.client().toString())
-                .toList());
-        all.addAll(unasked);
-        return List.of(commands.inspect(all).text());
+        return next;
     }
 
     private List<ClusterStatus.Row> rows(Membership membership, RaftView raft) {
@@ -196,9 +236,14 @@ public final class EtcdInspector {
                     .map(member -> "linearizable reads, such as one at %s".formatted(member.name()))
                     .orElse("etcd answers; this user may not read");
         }
-        return answering.isEmpty()
-                ? "nothing: no member answers"
-                : "no linearizable read: " + reason(answer(answering.getFirst()).read(), deadline);
+        return answering.stream()
+                .filter(MemberView::votes)
+                .findFirst()
+                .map(voter -> "no linearizable read: " + reason(answer(voter).read(), deadline))
+                .orElse(
+                        answering.isEmpty()
+                                ? "nothing: no member answers"
+                                : "unknown: only a voter serves linearizable reads");
     }
 
     private static MemberAnswer answer(MemberView member) {

@@ -32,7 +32,7 @@ record EtcdMemberStatus(
             new StatusSample.InvalidResponse("is kine, not etcd: it has no leader and no quorum to lose");
 
     private static final String NO_LEADER = "etcdserver: no leader";
-    private static final Pattern ALARM = Pattern.compile("memberID:(?<member>\\d+) alarm:(?<kind>\\w+) ?");
+    private static final Pattern ALARM = Pattern.compile("(?:memberID:(?<member>\\d+) )?alarm:(?<kind>\\w+) ?");
 
     /** Returns whether the server is kine, which K3s uses in front of another datastore. */
     boolean kine() {
@@ -76,7 +76,7 @@ record EtcdMemberStatus(
         return leader == id ? StatusSample.Role.LEADER : StatusSample.Role.FOLLOWER;
     }
 
-    /** etcd formats an alarm as {@code memberID:1234 alarm:NOSPACE }. Any other error is returned unchanged. */
+    /** etcd formats an alarm as {@code memberID:1234 alarm:NOSPACE }; 3.4 may leave out the member. Any other error is returned unchanged. */
     private static String alarm(String error, MemberNames names) {
         Matcher alarm = ALARM.matcher(error);
         if (!alarm.matches()) {
@@ -84,7 +84,7 @@ record EtcdMemberStatus(
         }
         String kind = alarm.group("kind");
         // With this alarm, every member rejects writes, whichever member raised it.
-        return kind.equals("NOSPACE")
+        return kind.equals("NOSPACE") || alarm.group("member") == null
                 ? kind
                 : "%s of %s".formatted(kind, names.of(Long.parseUnsignedLong(alarm.group("member"))));
     }

@@ -35,7 +35,20 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
         EtcdFinding.Kind worst = findings.isEmpty()
                 ? EtcdFinding.Kind.LEARNER
                 : findings.getFirst().kind();
+        if (!membership.listed()) {
+            String answered = answering == 0 ? "only a learner answers" : "serves";
+            return (worst.harmful() ? worst.headline() : answered) + ", voters unknown";
+        }
         String tolerance = "tolerates %d more".formatted(quorum.tolerates());
+        if (!worst.harmful()) {
+            if (!notChecked.isEmpty()) {
+                return "%d of %d voters queried, tolerates %d or more"
+                        .formatted(answering, quorum.voters(), quorum.tolerates());
+            }
+            return worst.headline().isEmpty()
+                    ? "healthy, " + tolerance
+                    : "healthy, %s, %s".formatted(worst.headline(), tolerance);
+        }
         return switch (worst) {
             case NO_QUORUM ->
                 "no quorum: %d of %d answer, %s"
@@ -47,21 +60,22 @@ record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> fi
                                         : "and follow no common leader");
             case NOT_SERVING -> "%d of %d answer, and no read is served".formatted(answering, quorum.voters());
             case TWO_CLUSTERS, DATABASE_FULL, CORRUPT, DIFFERENT_DATA -> worst.headline();
-            case OTHER_CLUSTER, MEMBER_DOWN, NO_LEADER, CATCHING_UP, NEVER_STARTED, ERROR, REMOVED, UNKNOWN_ADDRESS ->
-                worst.headline() + ", " + tolerance;
-            case NEAR_QUOTA -> "healthy, near its quota, " + tolerance;
-            case SAME_MEMBER, READS_DENIED, LEARNER ->
-                notChecked.isEmpty()
-                        ? "healthy, " + tolerance
-                        : "%d of %d voters queried, tolerates %d or more"
-                                .formatted(answering, quorum.voters(), quorum.tolerates());
+            default -> quorum.held() ? worst.headline() + ", " + tolerance : worst.headline();
         };
     }
 
     /** Describes who leads. */
     String leadership() {
         if (raft.leaderId() == 0) {
-            return raft.serving() ? "there is a leader; this user may not see it" : "no leader";
+            if (raft.serving()) {
+                return "there is a leader; this user may not see it";
+            }
+            return membership.members().stream().anyMatch(member -> member.votes() && member.answers())
+                    ? "no leader"
+                    : "unknown: no voter answers";
+        }
+        if (!membership.listed()) {
+            return "%s leads in term %d".formatted(names.of(raft.leaderId()), raft.term());
         }
         return "%s leads in term %d; %d of %d voters agree"
                 .formatted(

@@ -150,6 +150,12 @@ public final class EtcdStore implements Store {
         return query.list(member, deadline);
     }
 
+    /** Returns our certificates; null for plain text. */
+    @Nullable
+    Credentials credentials() {
+        return credentials;
+    }
+
     /** Returns the queries that a status needs beyond those of {@link Store}. */
     MemberQuery query() {
         return query;

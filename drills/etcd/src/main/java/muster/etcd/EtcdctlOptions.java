@@ -52,16 +52,16 @@ public record EtcdctlOptions(List<String> credentials, boolean installed, List<S
 
     /** Returns the calls as one command; see {@link EtcdCommands#etcdctl}. */
     public Suggestion calls(List<String> endpoints, List<List<String>> calls) {
-        ShellCommand all = null;
-        for (List<String> words : calls) {
-            ShellCommand call = program()
-                    .with("--endpoints=" + String.join(",", endpoints))
-                    .with(credentials)
-                    .with(words);
-            all = all == null ? call : all.and(call);
-        }
-        ShellCommand command = Objects.requireNonNull(all, "no call");
-        return installed ? Suggestion.of("%s", command) : Suggestion.of("%s (first: apt install etcd-client)", command);
+        Suggestion command = calls.stream()
+                .map(words -> Suggestion.of(
+                        "%s",
+                        program()
+                                .with("--endpoints=" + String.join(",", endpoints))
+                                .with(credentials)
+                                .with(words)))
+                .reduce((first, second) -> Suggestion.of("%s; %s", first, second))
+                .orElseThrow();
+        return installed ? command : Suggestion.of("%s # first: apt install etcd-client", command);
     }
 
     private ShellCommand program() {

@@ -2,6 +2,7 @@ package muster.etcd;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
@@ -14,6 +15,9 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
@@ -30,7 +34,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +45,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
@@ -56,6 +65,7 @@ final class MemberQuery implements AutoCloseable {
     private static final ByteString KEY = ByteString.copyFromUtf8("/muster/served");
 
     private final Map<URI, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final Map<URI, SSLSession> sessions = new ConcurrentHashMap<>();
     private final @Nullable SslContext tls;
     private final MemberNames names;
     private final MetricsAddress metrics;
@@ -115,6 +125,35 @@ final class MemberQuery implements AutoCloseable {
         ManagedChannel channel = channels.remove(closed);
         if (channel != null) {
             channel.shutdownNow();
+        }
+    }
+
+    /** Begins to connect to a member, and returns the state of the connection. */
+    ConnectivityState connect(Member member) {
+        try {
+            return channel(member.client()).getState(true);
+        } catch (UncheckedIOException _) {
+            // The next call reports the unknown host.
+            return ConnectivityState.TRANSIENT_FAILURE;
+        }
+    }
+
+    /** Waits until this process has done its share of the handshakes so far. */
+    void awaitOwnWork() throws InterruptedException {
+        eventLoop.submit(() -> {}).await();
+    }
+
+    /** Returns the certificates that a member presented on the connection of its last response; empty for plain text. */
+    List<X509Certificate> served(Member member) {
+        SSLSession session = sessions.get(member.client());
+        try {
+            return session == null
+                    ? List.of()
+                    : Stream.of(session.getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList();
+        } catch (SSLPeerUnverifiedException e) {
+            throw new IllegalStateException("a server that has answered was verified", e);
         }
     }
 
@@ -190,6 +229,17 @@ final class MemberQuery implements AutoCloseable {
                                         each.getPeerURLsList()))
                                 .toList()),
                 error -> MemberList.UNANSWERED);
+    }
+
+    /** Returns the hash of a member's data up to a revision; empty if it does not tell. This reads its whole database. */
+    Optional<ProbedMembers.DataHash> hash(Member member, long revision, Duration deadline) throws InterruptedException {
+        return ask(
+                member,
+                deadline,
+                MaintenanceGrpc.getHashKVMethod(),
+                HashKVRequest.newBuilder().setRevision(revision).build(),
+                answer -> Optional.of(new ProbedMembers.DataHash(answer.getCompactRevision(), answer.getHash())),
+                _ -> Optional.empty());
     }
 
     /** Returns the member's metrics; see {@link muster.engine.cluster.Store#metrics}. */
@@ -268,17 +318,24 @@ final class MemberQuery implements AutoCloseable {
             Function<A, R> answered,
             Function<Throwable, R> failed)
             throws InterruptedException {
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        ClientCall<Q, A> call;
         Future<A> answer;
         try {
             Channel channel = channel(member.client());
             channel = tokens == null ? channel : tokens.authorized(member.client(), channel);
-            answer = ClientCalls.futureUnaryCall(channel.newCall(method, options), request);
+            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
+            call = channel.newCall(method, options);
+            answer = ClientCalls.futureUnaryCall(call, request);
         } catch (UncheckedIOException unknownHost) {
             return failed.apply(unknownHost);
         }
         try {
-            return answered.apply(answer.get());
+            A response = answer.get();
+            SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+            if (session != null) {
+                sessions.put(member.client(), session);
+            }
+            return answered.apply(response);
         } catch (ExecutionException e) {
             if (tokens != null) {
                 tokens.forget(member.client());

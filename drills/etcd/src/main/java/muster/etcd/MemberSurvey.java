@@ -1,19 +1,18 @@
 package muster.etcd;
 
+import io.grpc.ConnectivityState;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
@@ -22,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all addresses in parallel for all that a status needs. The deadline counts for the members, not for this process: in a new process, name
- * lookups, the loading of classes and the first TLS handshake take longer than a healthy member. So it starts when the first member has
- * answered. If none does, all are given up after {@link #START}.
+ * lookups, the loading of classes and the first TLS handshake take longer than a healthy member. So the connections are made first, and only
+ * the time in which this process waits for a server counts.
  */
 final class MemberSurvey {
 
-    /** How long a new process may take until a first member has answered. */
+    /** How long the members may take until the first one is connected, and for their first response. */
     private static final Duration START = Duration.ofSeconds(5);
+
+    private static final Duration TICK = Duration.ofMillis(10);
 
     private final List<Member> addresses;
     private final MemberQuery query;
@@ -47,80 +48,78 @@ final class MemberSurvey {
      */
     List<MemberAnswer> ask(Duration deadline) throws InterruptedException {
         Duration limit = started || deadline.compareTo(START) > 0 ? deadline : START;
+        Map<Member, MemberAnswer> unconnected = Map.of();
         if (!started) {
             lookUp();
             query.warmUp();
+            unconnected = connect(limit, deadline);
         }
-        logIn(limit);
-        List<MemberAnswer> answers = confirmed(ask(limit, deadline), deadline);
-        started |= answers.stream().anyMatch(answer -> answer.status() != null);
-        return answers;
-    }
-
-    private void logIn(Duration limit) throws InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Member>> logins = addresses.stream()
-                    .map(member -> threads.submit(() -> {
-                        query.logIn(member, limit);
-                        return member;
-                    }))
-                    .toList();
-            for (Future<Member> login : logins) {
-                login.get();
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof UserException rejected
-                    ? rejected
-                    : new IllegalStateException("a login must not fail", e.getCause());
-        }
-    }
-
-    private List<MemberAnswer> ask(Duration limit, Duration deadline) throws InterruptedException {
-        CountDownLatch replies = new CountDownLatch(addresses.size());
-        CompletableFuture<Boolean> first = new CompletableFuture<>();
+        List<Future<MemberAnswer>> asked = new ArrayList<>();
         List<MemberAnswer> answers = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<StatusReply>> statuses = new ArrayList<>();
-            List<Future<MemberAnswer>> asked = new ArrayList<>();
             for (Member member : addresses) {
-                long before = System.nanoTime();
-                Future<StatusReply> status = threads.submit(() -> {
-                    try {
-                        StatusReply reply = query.status(member, limit);
-                        if (reply instanceof StatusReply.Reported) {
-                            first.complete(true);
-                        }
-                        return reply;
-                    } finally {
-                        replies.countDown();
-                    }
-                });
-                statuses.add(status);
-                asked.add(threads.submit(() -> answer(member, status, before, deadline)));
-            }
-            var _ = threads.submit(() -> {
-                replies.await();
-                return first.complete(false);
-            });
-            if (!limit.equals(deadline) && first.join() && !replies.await(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
-                statuses.forEach(status -> status.cancel(true));
+                MemberAnswer silent = unconnected.get(member);
+                asked.add(threads.submit(() -> silent == null ? answer(member, limit, deadline) : silent));
             }
             for (Future<MemberAnswer> answer : asked) {
                 answers.add(answer.get());
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("asking a member must not fail", e.getCause());
+            throw e.getCause() instanceof UserException rejected
+                    ? rejected
+                    : new IllegalStateException("asking a member must not fail", e.getCause());
         }
-        return answers;
+        started |= answers.stream().anyMatch(answer -> answer.status() != null);
+        return confirmed(answers, deadline);
     }
 
-    private MemberAnswer answer(Member member, Future<StatusReply> status, long before, Duration deadline)
-            throws InterruptedException, ExecutionException {
-        StatusReply reply;
-        try {
-            reply = status.get();
-        } catch (CancellationException e) {
-            return MemberAnswer.failed(member, ConnectionErrors.silent(deadline), System.nanoTime() - before);
+    /**
+     * Connects to all addresses, and returns the answers of those that stay silent.
+     *
+     * @param limit how long all may take, if none connects
+     * @param deadline how long the others may take after the first
+     */
+    private Map<Member, MemberAnswer> connect(Duration limit, Duration deadline) throws InterruptedException {
+        long before = System.nanoTime();
+        Duration allowed = limit;
+        Duration waited = Duration.ZERO;
+        boolean connected = false;
+        while (true) {
+            query.awaitOwnWork();
+            List<Member> pending = new ArrayList<>();
+            for (Member member : addresses) {
+                ConnectivityState state = query.connect(member);
+                if (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+                    pending.add(member);
+                } else if (state == ConnectivityState.READY && !connected) {
+                    connected = true;
+                    allowed = deadline;
+                    waited = Duration.ZERO;
+                }
+            }
+            if (pending.isEmpty() || waited.compareTo(allowed) >= 0) {
+                Map<Member, MemberAnswer> silent = new HashMap<>();
+                for (Member member : pending) {
+                    silent.put(
+                            member,
+                            MemberAnswer.failed(member, ConnectionErrors.silent(allowed), System.nanoTime() - before));
+                }
+                return silent;
+            }
+            Thread.sleep(TICK);
+            waited = waited.plus(TICK);
+        }
+    }
+
+    private MemberAnswer answer(Member member, Duration limit, Duration deadline) throws InterruptedException {
+        // A login checks a password hash, which takes longer than a deadline on a busy server.
+        query.logIn(member, limit);
+        long before = System.nanoTime();
+        StatusReply reply = query.status(member, limit);
+        if (!started && reply instanceof StatusReply.Reported) {
+            // The first response loads classes, which says nothing about the member.
+            before = System.nanoTime();
+            reply = query.status(member, limit);
         }
         long took = System.nanoTime() - before;
         return switch (reply) {

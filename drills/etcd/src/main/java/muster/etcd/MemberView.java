@@ -1,5 +1,6 @@
 package muster.etcd;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,16 @@ record MemberView(
     /** Returns whether it has ever been started. etcd knows the name of a member only from then on. */
     boolean started() {
         return !entry.name().isEmpty();
+    }
+
+    /** Returns whether it has been started, and its address was not given. */
+    boolean unasked() {
+        return answer == null && started();
+    }
+
+    /** Returns its peer URLs with TLS. */
+    List<String> tlsPeers() {
+        return entry.peers().stream().filter(url -> url.startsWith("https://")).toList();
     }
 
     /** Returns the address where it should answer. */

@@ -38,6 +38,17 @@ record Membership(boolean listed, List<MemberView> members, List<UnassignedAnswe
     /** An answer that belongs to no member. */
     record UnassignedAnswer(MemberAnswer answer, Reason reason) {}
 
+    /** Returns the newest revision that every answering voter has. */
+    long commonRevision() {
+        return members.stream()
+                .filter(MemberView::votes)
+                .map(MemberView::status)
+                .filter(Objects::nonNull)
+                .mapToLong(EtcdMemberStatus::revision)
+                .min()
+                .orElse(0);
+    }
+
     /** Assigns the answers to the members of the cluster to which most of the addresses belong. */
     static Membership of(List<MemberAnswer> answers) {
         Map<Cluster, List<MemberAnswer>> clusters = new LinkedHashMap<>();
@@ -155,7 +166,8 @@ record Membership(boolean listed, List<MemberView> members, List<UnassignedAnswe
                         && entry.name().substring(name.length() + 1).matches("[0-9a-f]{8}"));
     }
 
-    private static Stream<EtcdAddress> addresses(List<String> urls) {
+    /** Returns the addresses of those URLs that have one. */
+    static Stream<EtcdAddress> addresses(List<String> urls) {
         return urls.stream().flatMap(url -> {
             try {
                 return Stream.ofNullable(EtcdAddress.find(URI.create(url)));

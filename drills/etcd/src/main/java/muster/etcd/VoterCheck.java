@@ -27,7 +27,8 @@ public final class VoterCheck {
     public static void require(EtcdStore store, List<Member> members, Suggestion next) throws InterruptedException {
         Membership membership = Membership.of(new MemberSurvey(members, store.query()).ask(DEADLINE));
         RaftView raft = RaftView.of(membership.members());
-        for (EtcdFinding finding : EtcdDiagnosis.of(membership, raft, new Inspection(next), new MemberNames())) {
+        for (EtcdFinding finding :
+                EtcdDiagnosis.of(membership, raft, ProbedMembers.NONE, new Inspection(next), new MemberNames())) {
             if (forbids(finding.kind())) {
                 throw new UserException(EtcdError.CLUSTER_UNHEALTHY.with(finding.message()), next);
             }
@@ -61,6 +62,12 @@ public final class VoterCheck {
                     NO_LEADER,
                     ERROR,
                     NEAR_QUOTA,
+                    DISK_FULL,
+                    DISK_LOW,
+                    FILE_DESCRIPTORS,
+                    SLOW_DISK,
+                    CERTIFICATE_EXPIRY,
+                    CERTIFICATE_NEAR_EXPIRY,
                     READS_DENIED -> false;
         };
     }
@@ -69,17 +76,17 @@ public final class VoterCheck {
     private record Inspection(Suggestion next) implements EtcdCommands {
 
         @Override
-        public Suggestion start(String member, String address) {
+        public Suggestion start(Target member) {
             return next;
         }
 
         @Override
-        public Suggestion connect(String peers) {
+        public Suggestion log(Target member) {
             return next;
         }
 
         @Override
-        public Suggestion etcdctl(List<String> endpoints, List<List<String>> calls) {
+        public Suggestion etcdctl(List<Target> members, List<List<String>> calls) {
             return next;
         }
 

@@ -139,7 +139,8 @@ final class EtcdDiagnosisTest {
             Membership membership = Membership.of(answers);
             RaftView raft = RaftView.of(membership.members());
             MemberNames names = new MemberNames();
-            List<EtcdFinding> findings = EtcdDiagnosis.of(membership, raft, new TestCommands(), names);
+            List<EtcdFinding> findings =
+                    EtcdDiagnosis.of(membership, raft, ProbedMembers.NONE, new TestCommands(), names);
             boolean harmful =
                     findings.stream().anyMatch(finding -> finding.kind().harmful());
             boolean noQuorum = findings.stream().anyMatch(finding -> finding.kind() == EtcdFinding.Kind.NO_QUORUM);

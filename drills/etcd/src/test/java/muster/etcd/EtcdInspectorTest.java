@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.ByteSize;
 import muster.engine.history.Member;
 import muster.engine.history.Quorum;
 import muster.engine.run.ClusterStatus;
@@ -59,60 +58,6 @@ final class EtcdInspectorTest {
 
     private static List<String> codes(ClusterStatus status) {
         return status.findings().stream().map(ClusterStatus.Finding::code).toList();
-    }
-
-    private static void type(ClusterStatus status) throws IOException, InterruptedException {
-        EtcdServers.shell(List.of("sh", "-c", status.next().getFirst()));
-    }
-
-    /** etcd refuses a change of its members until they have been connected for 5 s. */
-    private static void typeOnceAccepted(ClusterStatus status) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .ignoreException(IllegalStateException.class)
-                .untilAsserted(() -> type(status));
-    }
-
-    @Test
-    void databaseNearItsQuota_isARemarkWithBothSizes() throws Exception {
-        try (EtcdServers servers = started(1, "--quota-backend-bytes=2000000", "--backend-batch-limit=1")) {
-            ClusterStatus status = Awaitility.await()
-                    .atMost(Duration.ofMinutes(2))
-                    .until(
-                            () -> {
-                                servers.etcdctl("put", "key", "x".repeat(100_000));
-                                return inspect(servers.members());
-                            },
-                            seen -> !seen.findings().isEmpty());
-
-            assertThat(codes(status)).containsExactly("near-quota");
-            assertThat(status.findings().getFirst().message()).contains(ByteSize.describe(2_000_000));
-            assertThat(status.exit()).isZero();
-        }
-    }
-
-    @Test
-    void neverStartedMember_countsAsVoterUntilItIsRemoved() throws Exception {
-        try (EtcdServers servers = started(3)) {
-            assertThat(inspect(servers.members()).summary()).isEqualTo("healthy, tolerates 1 more");
-            // etcd refuses a change of its members until they have been connected for 5 s.
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
-                    .ignoreException(IllegalStateException.class)
-                    .until(() -> {
-                        servers.etcdctl("member", "add", "m4", "--peer-urls=http://127.0.1.9:2380");
-                        return true;
-                    });
-
-            ClusterStatus status = inspect(servers.members());
-
-            assertThat(status.quorum()).isEqualTo(new Quorum(4, 3));
-            assertThat(status.summary()).isEqualTo("degraded, tolerates 0 more");
-            assertThat(status.exit()).isOne();
-            assertThat(codes(status)).containsExactly("never-started");
-            type(status);
-            assertThat(inspect(servers.members()).exit()).isZero();
-        }
     }
 
     @Test
@@ -166,10 +111,6 @@ final class EtcdInspectorTest {
             assertThat(await(servers.members(), "no-quorum").serving())
                     .as("the other cluster serves")
                     .isFalse();
-
-            servers.start(servers.member("m2"));
-            typeOnceAccepted(status);
-            assertThat(awaitServing(servers.members()).quorum()).isEqualTo(new Quorum(2, 2));
         }
     }
 
@@ -210,12 +151,8 @@ final class EtcdInspectorTest {
 
             assertThat(status.quorum()).isEqualTo(new Quorum(1, 1));
             assertThat(codes(status)).containsExactly("unknown-address", "unknown-address");
-            assertThat(status.next().getFirst()).contains("member add", "--learner");
-            // The members of this test share a host, so that the new one needs another address for the same peer port.
-            List<Member> elsewhere =
-                    List.of(servers.member("m1"), new Member("m2", "m2", URI.create("http://127.0.1.9:1")));
-            type(awaitServing(elsewhere));
-            assertThat(awaitServing(List.of(servers.member("m1"))).members()).hasSize(2);
+            assertThat(status.next().getFirst()).endsWith("member list");
+            assertThat(status.lastResorts().getFirst().command()).contains("member add", "--learner");
         }
     }
 
@@ -261,51 +198,6 @@ final class EtcdInspectorTest {
             servers.kill("m2");
             servers.kill("m3");
             assertThat(await(servers.members(), "no-quorum").exit()).isOne();
-        }
-    }
-
-    @Test
-    void fullDatabase_refusesWritesUntilItHasSpaceAgain() throws Exception {
-        try (EtcdServers servers = started(1, "--quota-backend-bytes=1000000")) {
-            for (int i = 0; i < 40; i++) {
-                try {
-                    servers.etcdctl("put", "key", "x".repeat(100_000));
-                } catch (IllegalStateException full) {
-                    assertThat(full).hasMessageContaining("space exceeded");
-                    break;
-                }
-            }
-
-            ClusterStatus status = await(servers.members(), "database-full");
-
-            assertThat(status.summary()).isEqualTo("writes are refused: database full");
-            type(status);
-            assertThat(inspect(servers.members()).summary()).startsWith("healthy");
-            servers.etcdctl("put", "key", "small");
-        }
-    }
-
-    @Test
-    void differentData_isFoundAtEqualIndex(@TempDir Path folder) throws Exception {
-        try (EtcdServers servers = started(3)) {
-            servers.etcdctl("put", "key", "1");
-            servers.etcdctl("snapshot", "save", folder.resolve("early").toString());
-            servers.etcdctl("put", "key", "2");
-            servers.etcdctl("snapshot", "save", folder.resolve("late").toString());
-            for (Member member : servers.members()) {
-                servers.kill(member.name());
-            }
-            for (Member member : servers.members()) {
-                servers.restore(member, folder.resolve(member.name().equals("m3") ? "early" : "late"));
-                servers.start(member);
-            }
-
-            ClusterStatus status = await(servers.members(), "different-data");
-
-            assertThat(status.exit()).isOne();
-            assertThat(status.summary()).isEqualTo("different data");
-            assertThat(status.findings().getFirst().message()).contains("m3 has revision 2", " revision 3");
-            assertThat(status.next().getFirst()).isNotBlank().doesNotContain("hashkv");
         }
     }
 

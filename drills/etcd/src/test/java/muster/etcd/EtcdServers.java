@@ -1,5 +1,7 @@
 package muster.etcd;
 
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -24,11 +27,13 @@ import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.StatusSample;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /** Real etcd processes on the loopback interface, each with its own data directory. Closing this object kills them. */
 final class EtcdServers implements AutoCloseable {
 
     private static final Duration UP = Duration.ofSeconds(20);
+    private static final int BATCH = 100;
 
     private final Path folder;
     private final List<Member> members;
@@ -36,7 +41,16 @@ final class EtcdServers implements AutoCloseable {
     private final List<String> options;
     private final Map<String, Process> processes = new ConcurrentHashMap<>();
 
-    private EtcdServers(Path folder, List<Member> members, List<Integer> peerPorts, List<String> options) {
+    private final @Nullable Path certificates;
+    private List<String> launcher = List.of();
+
+    private EtcdServers(
+            Path folder,
+            List<Member> members,
+            List<Integer> peerPorts,
+            List<String> options,
+            @Nullable Path certificates) {
+        this.certificates = certificates;
         this.folder = folder;
         this.members = members;
         this.peerPorts = peerPorts;
@@ -50,13 +64,31 @@ final class EtcdServers implements AutoCloseable {
      * @param options more options for every member
      */
     static EtcdServers start(int size, String scheme, String... options) throws IOException {
+        return start(size, scheme, null, List.of(options));
+    }
+
+    /**
+     * Starts a cluster with TLS for clients and peers.
+     *
+     * @param certificates the folder with {@code ca.crt}, {@code NAME.crt} and {@code NAME-peer.crt} for each member, and their {@code leaf.key}
+     */
+    static EtcdServers encrypted(int size, Path certificates) throws IOException {
+        return start(size, "https", certificates, List.of());
+    }
+
+    private static EtcdServers start(int size, String scheme, @Nullable Path certificates, List<String> options)
+            throws IOException {
         List<Integer> ports = freePorts(size * 2);
         List<Member> members = IntStream.range(0, size)
                 .mapToObj(i -> new Member(
                         "m" + (i + 1), "local", URI.create("%s://127.0.0.1:%d".formatted(scheme, ports.get(i)))))
                 .toList();
         EtcdServers servers = new EtcdServers(
-                Files.createTempDirectory("muster etcd "), members, ports.subList(size, size * 2), List.of(options));
+                Files.createTempDirectory("muster etcd "),
+                members,
+                ports.subList(size, size * 2),
+                options,
+                certificates);
         for (Member member : members) {
             servers.start(member);
         }
@@ -90,9 +122,16 @@ final class EtcdServers implements AutoCloseable {
     }
 
     /** Lets a member without data join the first one, whose cluster it is added to. */
-    void join(Member member) throws IOException, InterruptedException {
+    void join(Member member, String... options) throws IOException {
         delete(member);
-        etcdctl("member", "add", member.name(), "--peer-urls=" + peer(members.indexOf(member)));
+        List<String> words = new ArrayList<>(
+                List.of("member", "add", member.name(), "--peer-urls=" + peer(members.indexOf(member))));
+        words.addAll(List.of(options));
+        // etcd refuses a change of its members until they have been connected for 5 s.
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> etcdctl(words.toArray(String[]::new)));
         start(member, initialCluster(), "--initial-cluster-state=existing");
     }
 
@@ -124,15 +163,53 @@ final class EtcdServers implements AutoCloseable {
                 "--heartbeat-interval=50",
                 "--election-timeout=500",
                 "--logger=zap"));
+        command.addAll(0, launcher);
+        if (certificates != null) {
+            for (String side : List.of("", "peer-")) {
+                String own = member.name() + (side.isEmpty() ? ".crt" : "-peer.crt");
+                command.addAll(List.of(
+                        "--%scert-file=%s".formatted(side, certificates.resolve(own)),
+                        "--%skey-file=%s".formatted(side, certificates.resolve("leaf.key")),
+                        "--%strusted-ca-file=%s".formatted(side, certificates.resolve("ca.crt")),
+                        "--%sclient-cert-auth".formatted(side)));
+            }
+        }
         command.addAll(options);
         command.addAll(List.of(more));
         processes.put(
                 member.name(),
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                folder.resolve(member.name() + ".log").toFile()))
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(log(member).toFile()))
                         .start());
+    }
+
+    /** Starts members through this command from now on. It must replace itself with its arguments. */
+    void launchWith(List<String> command) {
+        launcher = command;
+    }
+
+    Path log(Member member) {
+        return folder.resolve(member.name() + ".log");
+    }
+
+    long pid(String name) {
+        return process(name).pid();
+    }
+
+    /** Writes a key so many times, through the first member. */
+    void write(int times) throws Exception {
+        ByteSequence key = ByteSequence.from("key", StandardCharsets.UTF_8);
+        try (Client client =
+                Client.builder().endpoints(members.getFirst().client()).build()) {
+            for (int done = 0; done < times; done += BATCH) {
+                CompletableFuture.allOf(IntStream.range(done, Math.min(done + BATCH, times))
+                                .mapToObj(_ -> client.getKVClient().put(key, key))
+                                .toArray(CompletableFuture[]::new))
+                        .get(1, TimeUnit.MINUTES);
+            }
+        }
     }
 
     /** Restores a snapshot as the data of a stopped member of the whole cluster. */
@@ -173,8 +250,8 @@ final class EtcdServers implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private String peer(int i) {
-        return "http://127.0.0.1:" + peerPorts.get(i);
+    String peer(int i) {
+        return (certificates == null ? "http" : "https") + "://127.0.0.1:" + peerPorts.get(i);
     }
 
     /** Kills a member with SIGKILL and waits until its process has ended. */

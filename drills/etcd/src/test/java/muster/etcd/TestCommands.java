@@ -7,18 +7,19 @@ import muster.engine.command.Suggestion;
 final class TestCommands implements EtcdCommands {
 
     @Override
-    public Suggestion start(String member, String address) {
-        return Suggestion.of("start etcd at %s", address);
+    public Suggestion start(Target member) {
+        return Suggestion.of("start etcd at %s", member.address());
     }
 
     @Override
-    public Suggestion connect(String peers) {
-        return Suggestion.of("connect %s", peers);
+    public Suggestion log(Target member) {
+        return Suggestion.of("read the log of etcd at %s", member.address());
     }
 
     @Override
-    public Suggestion etcdctl(List<String> endpoints, List<List<String>> calls) {
-        return EtcdctlOptions.of(EtcdAccess.plaintext(), true, System.getenv()).calls(endpoints, calls);
+    public Suggestion etcdctl(List<Target> members, List<List<String>> calls) {
+        return EtcdctlOptions.of(EtcdAccess.plaintext(), true, System.getenv())
+                .calls(members.stream().map(Target::address).toList(), calls);
     }
 
     @Override

@@ -269,7 +269,7 @@ public final class ApiServer implements AutoCloseable {
     private UserException unauthorized() {
         return new UserException(
                 KubernetesError.API_SERVER_REJECTS_CREDENTIALS.with(server),
-                "copy a new kubeconfig from a server, or log in again");
+                "log in again, or copy a new kubeconfig from a server and put that server's address into server:");
     }
 
     private ClusterException unreachable(Throwable error) {

@@ -2,6 +2,7 @@ package muster.kubernetes;
 
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
 
 /** Explains why an API server did not respond. */
@@ -13,6 +14,10 @@ public final class ApiUnreachable {
     public static String describe(URI server, Throwable error) {
         Throwable root = error;
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            if (cause instanceof HttpTimeoutException) {
+                // Its cause is a ConnectException too, though nothing has refused the connection.
+                return "the API server %s does not answer in time".formatted(server);
+            }
             root = cause;
         }
         String why = root instanceof ClosedChannelException || root instanceof ConnectException

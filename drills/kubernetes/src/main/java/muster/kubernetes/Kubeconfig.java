@@ -14,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
@@ -36,8 +38,10 @@ public final class Kubeconfig {
     private final Path file;
     private final String context;
     private final Config config;
+    private final KubeconfigCredentials credentials;
 
-    private Kubeconfig(Path file, String context, Config config) {
+    private Kubeconfig(Path file, String context, Config config, KubeconfigCredentials credentials) {
+        this.credentials = credentials;
         this.file = file;
         this.context = context;
         this.config = config;
@@ -55,7 +59,7 @@ public final class Kubeconfig {
         if (text.lines().map(String::strip).allMatch(line -> line.matches("\\uFEFF?(---|#.*)?"))) {
             throw UserException.usage(
                     KubernetesError.KUBECONFIG_INCOMPLETE.with(file, "content"),
-                    "copy /etc/rancher/k3s/k3s.yaml from a server");
+                    "copy /etc/rancher/k3s/k3s.yaml from a server, and put that server's address into server:");
         }
         KubeconfigLocations locations = KubeconfigLocations.of(file, text);
         Config config = config(file, context, locations);
@@ -70,8 +74,9 @@ public final class Kubeconfig {
                             ? Suggestion.of("kubectl config view --kubeconfig %s", file)
                             : Suggestion.of("give --context one of: %s", Suggestion.list(contexts)));
         }
-        new KubeconfigCredentials(config, current, locations).check();
-        return new Kubeconfig(file, current.getName(), config);
+        KubeconfigCredentials credentials = new KubeconfigCredentials(config, current, locations);
+        credentials.check();
+        return new Kubeconfig(file, current.getName(), config, credentials);
     }
 
     public Path file() {
@@ -86,6 +91,29 @@ public final class Kubeconfig {
     /** Returns the URL of the API server that the context names. */
     public URI server() {
         return URI.create(config.getMasterUrl());
+    }
+
+    /**
+     * Returns what to change if the server does not answer; empty unless its address is this machine's own. K3s writes such an address into
+     * its kubeconfig, which is right only on the server itself.
+     */
+    public Optional<Suggestion> addressAdvice() {
+        String host = String.valueOf(server().getHost());
+        return host.matches("(?i)localhost|127(\\.\\d+){3}|0\\.0\\.0\\.0|\\[::1?]")
+                ? Optional.of(Suggestion.of(
+                        "%s is this machine. If %s is a copy from a server, put that server's address into server:",
+                        host, file))
+                : Optional.empty();
+    }
+
+    /** Returns the end of the client certificate; empty if there is none. */
+    public Optional<Instant> clientEnd() {
+        return credentials.clientEnd();
+    }
+
+    /** Returns the end of the CA certificate that lasts longest; empty if there is none. */
+    public Optional<Instant> authorityEnd() {
+        return credentials.authorityEnd();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -14,8 +15,12 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,34 +69,55 @@ record KubeconfigCredentials(Config config, NamedContext context, KubeconfigLoca
     }
 
     private void checkExpiry() {
-        X509Certificate certificate = certificate();
-        if (certificate == null) {
-            return;
-        }
-        Instant until = certificate.getNotAfter().toInstant();
-        if (Instant.now().isAfter(until)) {
+        clientEnd().filter(Instant.now()::isAfter).ifPresent(until -> {
             throw places.refusal(
                     user("client-certificate-data"),
                     "has a client certificate here that has expired at %s (K3s renews its own when it is restarted)"
                             .formatted(until));
-        }
+        });
     }
 
-    private @Nullable X509Certificate certificate() {
+    Optional<Instant> clientEnd() {
         try {
-            byte[] pem;
-            if (config.getClientCertData() != null) {
-                pem = Base64.getMimeDecoder().decode(config.getClientCertData());
-            } else if (config.getClientCertFile() != null) {
-                pem = Files.readAllBytes(Path.of(config.getClientCertFile()));
-            } else {
-                return null;
-            }
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
+            return ends(config.getClientCertData(), config.getClientCertFile()).findFirst();
         } catch (IOException | CertificateException | IllegalArgumentException e) {
             throw places.refusal(user("client-certificate-data"), "has an unreadable client certificate here");
         }
+    }
+
+    Optional<Instant> authorityEnd() {
+        try {
+            return ends(config.getCaCertData(), config.getCaCertFile()).max(Comparator.naturalOrder());
+        } catch (IOException | CertificateException | IllegalArgumentException e) {
+            throw places.refusal(cluster("certificate-authority-data"), "has an unreadable CA certificate here");
+        }
+    }
+
+    /** Returns the ends of the certificates in a field or in a file, which may hold a key after them. */
+    private static Stream<Instant> ends(@Nullable String data, @Nullable String file)
+            throws IOException, CertificateException {
+        if (data == null && file == null) {
+            return Stream.empty();
+        }
+        InputStream pem = new ByteArrayInputStream(
+                data == null
+                        ? Files.readAllBytes(Path.of(Objects.requireNonNull(file)))
+                        : Base64.getMimeDecoder().decode(data));
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        List<Instant> ends = new ArrayList<>();
+        do {
+            try {
+                ends.add(((X509Certificate) factory.generateCertificate(pem))
+                        .getNotAfter()
+                        .toInstant());
+            } catch (CertificateException e) {
+                if (ends.isEmpty()) {
+                    throw e;
+                }
+                break;
+            }
+        } while (pem.available() > 0);
+        return ends.stream();
     }
 
     private List<String> cluster(String field) {

@@ -89,7 +89,7 @@ final class KubeconfigLocations {
     private static UserException refusal(Path file, int line, String problem) {
         return new UserException(
                 KubernetesError.KUBECONFIG_INVALID.with(file, line, problem),
-                "copy a new kubeconfig from a server (on K3s: /etc/rancher/k3s/k3s.yaml), or correct that line");
+                "correct that line, or copy a new kubeconfig from a server (on K3s: /etc/rancher/k3s/k3s.yaml) and put that server's address into server:");
     }
 
     private static Optional<Node> below(Node node, Object step) {

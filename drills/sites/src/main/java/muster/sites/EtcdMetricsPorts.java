@@ -9,17 +9,17 @@ import muster.etcd.MetricsAddress;
 import muster.kubernetes.NodeAccess;
 
 /**
- * Tunnels to the metrics of a K3s cluster's etcd members, opened when a run first reads them. K3s serves the metrics in plain text on port 2381 of each
+ * Tunnels to the metrics of a K3s cluster's etcd members, opened when they are first read. K3s serves the metrics in plain text on port 2381 of each
  * node's loopback interface, and elsewhere only with {@code --etcd-expose-metrics} (docs.k3s.io, "k3s server").
  */
-final class EtcdMetricsPorts implements MetricsAddress {
+public final class EtcdMetricsPorts implements MetricsAddress {
 
     private static final int PORT = 2381;
 
     private final NodeAccess access;
     private final Map<String, URI> ports = new ConcurrentHashMap<>();
 
-    EtcdMetricsPorts(NodeAccess access) {
+    public EtcdMetricsPorts(NodeAccess access) {
         this.access = access;
     }
 

@@ -1,6 +1,8 @@
 package muster.engine.run;
 
 import java.util.List;
+import java.util.stream.Stream;
+import muster.engine.command.Advice;
 import muster.engine.history.Quorum;
 import muster.engine.history.Timers;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the versions of the servers
  * @param timers the timers in force; null if unknown
  * @param quorum the number of voters, and of those that certainly count towards a majority
+ * @param votersKnown false if no member returned the member list; {@code quorum} then counts only the addresses that were asked
  * @param summary a summary of the state: "healthy, tolerates 1 more". It begins with "healthy" if and only if {@link #exit} is 0
  * @param leader the leader's name; null if there is none
  * @param members one row per member: those that were asked first, then other members of the cluster
@@ -22,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param serving true if a majority serves reads
  * @param localReads what members serve from local state while a majority does not serve; empty otherwise
  * @param findings the problems and remarks, the most severe first
- * @param notChecked what could not be checked, and why
- * @param next the next command to type; empty if the cluster is healthy
+ * @param notChecked what could not be checked, and why; includes {@code notExamined}
+ * @param notExamined what this kind of look does not see, such as "free space"; it does not change the exit code
+ * @param next the steps to take; empty if there is nothing to do
+ * @param lastResorts the destructive steps that may follow them, each with its condition and its cost
  */
 public record ClusterStatus(
         String site,
@@ -31,6 +36,7 @@ public record ClusterStatus(
         String version,
         @Nullable Timers timers,
         Quorum quorum,
+        boolean votersKnown,
         String summary,
         @Nullable String leader,
         List<Row> members,
@@ -40,14 +46,20 @@ public record ClusterStatus(
         List<String> localReads,
         List<Finding> findings,
         List<String> notChecked,
-        List<String> next) {
+        List<String> notExamined,
+        List<String> next,
+        List<Advice.LastResort> lastResorts) {
 
     public ClusterStatus {
         members = List.copyOf(members);
         localReads = List.copyOf(localReads);
         findings = List.copyOf(findings);
-        notChecked = List.copyOf(notChecked);
+        notChecked = Stream.concat(notChecked.stream(), notExamined.stream())
+                .distinct()
+                .toList();
+        notExamined = List.copyOf(notExamined);
         next = List.copyOf(next);
+        lastResorts = List.copyOf(lastResorts);
     }
 
     /**
@@ -56,8 +68,13 @@ public record ClusterStatus(
      * @param code its kind, which does not change between versions: {@code never-started}
      * @param harmful false for a remark about a healthy cluster
      * @param message one sentence with the names of the members
+     * @param next the step that changes it; null if there is none to take now
      */
-    public record Finding(String code, boolean harmful, String message) {}
+    public record Finding(
+            String code,
+            boolean harmful,
+            String message,
+            @Nullable String next) {}
 
     /**
      * One member.
@@ -97,6 +114,16 @@ public record ClusterStatus(
         }
     }
 
+    /** Returns what this look should have seen and did not. */
+    public List<String> missed() {
+        return notChecked.stream().filter(text -> !notExamined.contains(text)).toList();
+    }
+
+    /** Returns true if it was seen that no majority exists. Members that are silent or were not asked could still have one. */
+    public boolean quorumLost() {
+        return findings.stream().anyMatch(finding -> finding.code().equals("no-quorum"));
+    }
+
     /** The exit code: 0 healthy, 1 degraded or worse, 2 healthy except for parts that could not be checked, 3 if no member answers. */
     public int exit() {
         if (members.stream().noneMatch(Row::answers)) {
@@ -105,6 +132,6 @@ public record ClusterStatus(
         if (findings.stream().anyMatch(Finding::harmful)) {
             return 1;
         }
-        return notChecked.isEmpty() ? 0 : 2;
+        return missed().isEmpty() ? 0 : 2;
     }
 }

@@ -41,13 +41,14 @@ final class EtcdChecks {
             findings.add(SiteFinding.bad(
                     ETCD,
                     "members",
-                    "not queried: no server's certificate could be read",
-                    "see the access findings above"));
+                    "not queried: no server has a client certificate that can be read and is valid",
+                    "see the findings on access and certificates above"));
             return findings;
         }
         members(etcd);
-        votes();
+        votes(etcd);
         alarms(etcd);
+        findings.addAll(new EtcdStatusRows(etcd).others());
         snapshot();
         return findings;
     }
@@ -64,13 +65,13 @@ final class EtcdChecks {
                                 ETCD,
                                 "members",
                                 silent.isEmpty() ? etcd.summary() : silent,
-                                "on that server: journalctl -u k3s -n 50"));
+                                new EtcdStatusRows(etcd).status()));
     }
 
-    private void votes() {
+    private void votes(ClusterStatus etcd) {
         if (examined.listed().isEmpty()) {
             findings.add(SiteFinding.bad(
-                    ETCD, "voters", "no member returns the member list", "start a majority of the servers"));
+                    ETCD, "voters", "no member returns the member list", new EtcdStatusRows(etcd).status()));
             return;
         }
         List<String> learners = examined.listed().stream()
@@ -85,7 +86,7 @@ final class EtcdChecks {
                                 ETCD,
                                 "voters",
                                 "%d tolerate no more losses than %d would".formatted(voters, Math.max(voters - 1, 0)),
-                                "add a server, or remove one: kubectl delete node NODE"));
+                                "add a server. To retire one instead, take out only its etcd member, and keep its Node while its containers run"));
         if (!learners.isEmpty()) {
             findings.add(SiteFinding.bad(
                     ETCD,
@@ -103,8 +104,7 @@ final class EtcdChecks {
         findings.add(
                 raised.isEmpty()
                         ? SiteFinding.good(ETCD, "alarms", "none raised")
-                        : SiteFinding.bad(
-                                ETCD, "alarms", raised, "compact and defragment etcd, then: etcdctl alarm disarm"));
+                        : SiteFinding.bad(ETCD, "alarms", raised, new EtcdStatusRows(etcd).status()));
     }
 
     private void snapshot() {

@@ -76,6 +76,7 @@ public final class HostChecks {
     /** Returns the findings for a site's etcd. */
     public static List<SiteFinding> etcd(ClusterStatus etcd) {
         List<SiteFinding> findings = new ArrayList<>();
+        EtcdStatusRows rows = new EtcdStatusRows(etcd);
         String silent = etcd.members().stream()
                 .filter(row -> !row.answers())
                 .map(row -> "%s: %s".formatted(row.member(), row.state()))
@@ -84,26 +85,25 @@ public final class HostChecks {
                 silent.isEmpty() && etcd.quorum().full()
                         ? SiteFinding.good("etcd", "members", etcd.summary())
                         : SiteFinding.bad(
-                                "etcd",
-                                "members",
-                                silent.isEmpty() ? etcd.summary() : silent,
-                                "restore it before you run a drill"));
+                                "etcd", "members", silent.isEmpty() ? etcd.summary() : silent, rows.status()));
         if (!etcd.serving()) {
             findings.add(SiteFinding.bad(
                     "etcd",
                     "serves",
                     etcd.localReads().isEmpty() ? etcd.served() : String.join("; ", etcd.localReads()),
-                    "etcdctl endpoint health"));
+                    rows.status()));
         }
         int voters = etcd.quorum().voters();
         findings.add(
-                voters % 2 == 1
-                        ? SiteFinding.good("etcd", "voters", "%d".formatted(voters))
-                        : SiteFinding.bad(
-                                "etcd",
-                                "voters",
-                                "%d, which tolerate no more than %d would".formatted(voters, voters - 1),
-                                "add a member, or remove one"));
+                !etcd.votersKnown()
+                        ? SiteFinding.bad("etcd", "voters", "unknown: no member returns the member list", rows.status())
+                        : voters % 2 == 1
+                                ? SiteFinding.good("etcd", "voters", "%d".formatted(voters))
+                                : SiteFinding.bad(
+                                        "etcd",
+                                        "voters",
+                                        "%d, which tolerate no more than %d would".formatted(voters, voters - 1),
+                                        "add a member"));
         String alarms = etcd.members().stream()
                 .flatMap(row -> row.alarms().stream())
                 .distinct()
@@ -111,7 +111,8 @@ public final class HostChecks {
         findings.add(
                 alarms.isEmpty()
                         ? SiteFinding.good("etcd", "alarms", "none")
-                        : SiteFinding.bad("etcd", "alarms", alarms, "etcdctl alarm list"));
+                        : SiteFinding.bad("etcd", "alarms", alarms, rows.status()));
+        findings.addAll(rows.others());
         return findings;
     }
 }

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import muster.engine.command.Suggestion;
 import muster.kubernetes.ClusterFacts;
 import muster.kubernetes.NodeFacts;
 import muster.kubernetes.Permission;
 import muster.kubernetes.ShippedManifests;
 import muster.kubernetes.status.NodeSurvey;
+import muster.kubernetes.status.SiteCertificates;
 
 /**
  * Checks whether a site is ready for drills, and suggests commands for what is missing. Evaluates data that was
@@ -36,6 +38,7 @@ public final class SiteDoctor {
     public static List<SiteFinding> judge(SiteExamination examined, Instant now) {
         SiteDoctor doctor = new SiteDoctor(examined);
         doctor.api();
+        doctor.certificates(now);
         doctor.labels();
         doctor.permissions("look", Permission.READ_ONLY, "muster-look");
         doctor.permissions("drill", Permission.DRILL, "muster-drill");
@@ -56,21 +59,42 @@ public final class SiteDoctor {
                     API,
                     "server",
                     text,
-                    Suggestion.of(
-                            "kubectl --context %s version", examined.snapshot().context())));
+                    Objects.requireNonNullElse(
+                            examined.snapshot().access().addressAdvice(),
+                            Suggestion.of(
+                                    "kubectl --context %s version",
+                                    examined.snapshot().context()))));
             return;
         }
         findings.add(
                 text.isEmpty()
                         ? SiteFinding.good(API, "server", "%s at %s".formatted(facts.version(), facts.server()))
                         : SiteFinding.bad(
-                                API, "server", text, "start that server, or use another one in the kubeconfig"));
+                                API,
+                                "server",
+                                text,
+                                "see whether that server runs and can be reached, or use another one in the kubeconfig"));
         findings.add(clock(API, facts.aheadSeconds(), Suggestion.of("on that server: timedatectl")));
         String namespace = examined.namespace();
         findings.add(
                 namespace == null
                         ? SiteFinding.good(API, "namespace", Permission.WORKLOAD)
                         : SiteFinding.bad(API, "namespace", namespace, ShippedManifests.apply("workload")));
+    }
+
+    private void certificates(Instant now) {
+        SiteCertificates certificates = new SiteCertificates(examined.snapshot(), now);
+        List<SiteCertificates.Ending> ending = certificates.ending();
+        ending.forEach(each -> findings.add(new SiteFinding(
+                API, "certificates", !each.urgent(), each.message(), each.next().text())));
+        if (ending.isEmpty()) {
+            List<String> unread = certificates.notExamined();
+            findings.add(SiteFinding.good(
+                    API,
+                    "certificates",
+                    "none ends within 30 days"
+                            + (unread.isEmpty() ? "" : "; not checked: " + String.join(", ", unread))));
+        }
     }
 
     static SiteFinding clock(String area, long ahead, Suggestion remedy) {

@@ -12,7 +12,7 @@ import muster.kubernetes.status.SiteSnapshot;
  * @param name the name of the check
  * @param met true if the requirement is met
  * @param found what was found, or why the check was not possible
- * @param remedy the command or action that fixes the problem; empty if there is none
+ * @param remedy the command or action that fixes the problem; empty if there is none. A met requirement has one if it will not stay met
  */
 public record SiteFinding(String area, String name, boolean met, String found, String remedy) {
 

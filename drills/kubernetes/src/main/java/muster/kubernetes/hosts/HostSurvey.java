@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.cluster.DataDisk;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param data the data directory of its etcd; null if unknown
  * @param serves whether a process of the unit listens on the requested port; null if no process listens there, or
  *     if no port was requested
+ * @param disk the file system of its etcd's data; null if unknown
  */
 public record HostSurvey(
         String state,
@@ -32,7 +34,8 @@ public record HostSurvey(
         @Nullable Long pid,
         @Nullable Timers timers,
         @Nullable String data,
-        @Nullable Boolean serves) {
+        @Nullable Boolean serves,
+        @Nullable DataDisk disk) {
 
     private static final Duration DEADLINE = Duration.ofSeconds(4);
 
@@ -66,6 +69,12 @@ public record HostSurvey(
             say election "$(setting election-timeout ELECTION_TIMEOUT)"
             say data "$(setting data-dir DATA_DIR)"
             [ "$port" != 0 ] || exit 0
+            # The open database tells the folder also where no setting does, and its file system also in a container.
+            open=$(find "/proc/$pid/fd" -lname '*/member/snap/db' 2>/dev/null | head -n 1)
+            if [ -n "$open" ]; then
+                say database "$(readlink "$open")"
+                say blocks "$(stat -f -c '%a %b %S' "$open")"
+            fi
             # Sockets that listen (state 0A) by their inodes, and the unit's processes by their control group: see proc(5).
             sockets=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port="$(printf ':%04X' "$port")" '
                 $4 == "0A" && substr($2, length($2) - 4) == port { print "socket:[" $10 "]" }')
@@ -108,7 +117,9 @@ public record HostSurvey(
                 pid,
                 pid == null ? null : timers(reported),
                 reported.get("data"),
-                reported.containsKey("serves") ? Boolean.valueOf("yes".equals(reported.get("serves"))) : null);
+                reported.containsKey("serves") ? Boolean.valueOf("yes".equals(reported.get("serves"))) : null,
+                DataDisk.parse(reported.getOrDefault("database", ""), reported.get("blocks"))
+                        .orElse(null));
     }
 
     /** Returns whether the unit is running. */

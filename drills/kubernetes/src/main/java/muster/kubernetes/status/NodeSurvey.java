@@ -1,11 +1,21 @@
 package muster.kubernetes.status;
 
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import muster.engine.cluster.DataDisk;
 import muster.engine.cluster.Shell;
+import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.history.Timers;
@@ -21,10 +31,12 @@ import org.jspecify.annotations.Nullable;
  * @param unit the systemd state of {@code k3s.service}: {@code active}, {@code activating}, {@code failed}, …
  * @param restarts how often systemd has restarted it automatically
  * @param settings the settings of its next start
- * @param member the name of its etcd member; null if it has none
+ * @param member the name that K3s has stored for an etcd member, which it may have done without running one; null if there is none
  * @param wal true if embedded etcd has a write-ahead log there
  * @param sqlite true if there is an SQLite database
  * @param obstacles what would keep a fault or a recovery from working there
+ * @param disk the file system of its etcd data; null if it has none
+ * @param certificateEnds the end of each certificate that could be read, by its path below the data directory
  */
 public record NodeSurvey(
         String unit,
@@ -33,12 +45,19 @@ public record NodeSurvey(
         @Nullable String member,
         boolean wal,
         boolean sqlite,
-        Obstacles obstacles) {
+        Obstacles obstacles,
+        @Nullable DataDisk disk,
+        Map<String, Instant> certificateEnds) {
+
+    public NodeSurvey {
+        certificateEnds = Map.copyOf(certificateEnds);
+    }
 
     /** The default data directory of K3s. */
     public static final String USUAL_DATA = ServerLayout.USUAL.data();
 
     private static final Duration DEADLINE = Duration.ofSeconds(8);
+    private static final String CERTIFICATE = "certificate:";
     private static final String DATABASES = "/server/db/";
 
     /**
@@ -95,7 +114,32 @@ public record NodeSurvey(
                         reported.containsKey("mounted"),
                         reported.containsKey("no-token-file"),
                         reported.containsKey("read-only-units"),
-                        lacks == null ? List.of() : List.of(lacks.split(" "))));
+                        lacks == null ? List.of() : List.of(lacks.split(" "))),
+                DataDisk.parse(settings.layout().data() + DATABASES + "etcd", reported.get("blocks"))
+                        .orElse(null),
+                certificateEnds(reported));
+    }
+
+    private static Map<String, Instant> certificateEnds(Map<String, String> reported) {
+        Map<String, Instant> ends = new HashMap<>();
+        reported.forEach((key, encoded) -> {
+            if (key.startsWith(CERTIFICATE)) {
+                end(encoded).ifPresent(end -> ends.put(ForeignText.line(key.substring(CERTIFICATE.length())), end));
+            }
+        });
+        return ends;
+    }
+
+    private static Optional<Instant> end(String encoded) {
+        try {
+            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(
+                            new ByteArrayInputStream(Base64.getDecoder().decode(encoded)));
+            return Optional.of(certificate.getNotAfter().toInstant());
+        } catch (CertificateException | IllegalArgumentException _) {
+            // K3s may be writing the file at this moment, and a recovery must not depend on it.
+            return Optional.empty();
+        }
     }
 
     /** Returns the data directory: that of the running server, or else the one that its settings name. */
@@ -109,6 +153,13 @@ public record NodeSurvey(
     /** Returns the scheme of the external datastore's URL; null if there is none, or if K3s ignores it for its etcd data. */
     public @Nullable String endpoint() {
         return wal ? null : settings.datastoreScheme().orElse(null);
+    }
+
+    /** Returns whether its client certificate for etcd, or the CA of etcd's servers, has expired. */
+    public boolean etcdAccessExpired() {
+        return Stream.of("client.crt", "server-ca.crt")
+                .map(name -> certificateEnds.getOrDefault("server/tls/etcd/" + name, Instant.MAX))
+                .anyMatch(Instant.now()::isAfter);
     }
 
     /** Returns the timers of its etcd. */

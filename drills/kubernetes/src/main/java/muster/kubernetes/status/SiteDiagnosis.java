@@ -32,6 +32,7 @@ public final class SiteDiagnosis {
     private final Map<String, String> endpoints;
     private final Map<String, NodeFacts> facts = new HashMap<>();
     private final List<String> findings = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> unseen = new ArrayList<>();
     private final List<String> next = new ArrayList<>();
 
@@ -69,6 +70,15 @@ public final class SiteDiagnosis {
         checkNodeAccess(datastore);
         checkMembers();
         checkQuorum();
+        SiteCertificates certificates = new SiteCertificates(snapshot, api == null ? Instant.now() : api.now());
+        for (SiteCertificates.Ending ending : certificates.ending()) {
+            (ending.urgent() ? findings : warnings).add(ending.message());
+            next.add(ending.next().text());
+        }
+        List<String> notExamined = new ArrayList<>(certificates.notExamined());
+        if (etcd == null) {
+            notExamined.add("free space");
+        }
         String summary = summary(nodes);
         return new SiteStatus(
                 snapshot.site(),
@@ -82,8 +92,10 @@ public final class SiteDiagnosis {
                 leases,
                 etcd,
                 findings,
+                warnings,
                 unseen,
-                next);
+                notExamined,
+                next.stream().distinct().toList());
     }
 
     private SiteStatus.NodeRow row(KnownNode node) {
@@ -154,6 +166,10 @@ public final class SiteDiagnosis {
     private void checkApi() {
         if (api == null) {
             findings.add(snapshot.apiDescription());
+            Suggestion address = snapshot.access().addressAdvice();
+            if (address != null) {
+                next.add(address.text());
+            }
             unseen.add("readiness, heartbeats, leases and EtcdIsVoter: no API server answers");
             return;
         }
@@ -179,7 +195,7 @@ public final class SiteDiagnosis {
             return;
         }
         if (members && etcd == null) {
-            unseen.add("etcd members: no server's certificate could be read");
+            unseen.add("etcd members: no server has a client certificate that can be read and is valid");
         }
         if (snapshot.nodes().isEmpty()) {
             unseen.add(
@@ -195,7 +211,10 @@ public final class SiteDiagnosis {
                 .toList();
         List<String> names = listed.stream().map(ListedMember::name).toList();
         for (ListedMember member : listed) {
-            if (!annotated.contains(member.name()) && !member.name().isEmpty()) {
+            // Without the API, a node that was not reached is not known to have no member.
+            if (api != null
+                    && !annotated.contains(member.name())
+                    && !member.name().isEmpty()) {
                 findings.add("etcd has a member %s that belongs to no node".formatted(member.name()));
             }
         }
@@ -230,9 +249,11 @@ public final class SiteDiagnosis {
     private String summary(List<SiteStatus.NodeRow> nodes) {
         if (etcd != null) {
             if (api == null) {
-                return etcd.quorum().held() ? "no API server answers" : "NO QUORUM, no API";
+                return etcd.quorumLost() ? "NO QUORUM, no API" : "no API server answers";
             }
-            return etcd.summary();
+            return etcd.exit() == 0 && !findings.isEmpty()
+                    ? Quantities.count(findings.size(), "problem") + ", none in etcd"
+                    : etcd.summary();
         }
         if (api == null) {
             return "no API server answers";
@@ -243,7 +264,7 @@ public final class SiteDiagnosis {
 
     private String tolerance(Datastore datastore) {
         return switch (datastore.kind()) {
-            case EMBEDDED_ETCD -> etcd == null ? labelled() : counted(etcd.quorum());
+            case EMBEDDED_ETCD -> etcd == null || !etcd.votersKnown() ? labelled() : counted(etcd);
             case SQLITE -> "none: with its only server the API is gone until that server is back";
             case EXTERNAL_POSTGRES, EXTERNAL_MYSQL, EXTERNAL_ETCD, EXTERNAL ->
                 "servers: all but one may fail, since they hold no data. The database's fault tolerance is unknown";
@@ -252,18 +273,25 @@ public final class SiteDiagnosis {
     }
 
     private String labelled() {
+        if (api == null) {
+            return "not known: no member list, and no API server answers";
+        }
         long voters = facts.values().stream().filter(NodeFacts::etcd).count();
         return "not known: %s the role etcd, and EtcdIsVoter shows membership, not liveness"
                 .formatted(voters == 1 ? "1 node has" : voters + " nodes have");
     }
 
-    private static String counted(Quorum quorum) {
+    private static String counted(ClusterStatus etcd) {
+        Quorum quorum = etcd.quorum();
         String arithmetic = "%s, %d %s the leader, quorum %d"
                 .formatted(
                         Quantities.count(quorum.voters(), "voter"),
                         quorum.reachable(),
                         quorum.reachable() == 1 ? "follows" : "follow",
                         quorum.needed());
+        if (!quorum.held() && !etcd.quorumLost()) {
+            return arithmetic + ": whether the members that do not answer have a quorum is not known";
+        }
         if (!quorum.held()) {
             return arithmetic
                     + ": writes have stopped, and the API with them; running pods continue, and nothing is scheduled";

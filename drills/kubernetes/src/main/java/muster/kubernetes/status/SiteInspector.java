@@ -1,7 +1,10 @@
 package muster.kubernetes.status;
 
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import muster.engine.cluster.ServedCertificates;
 import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.UserException;
@@ -28,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SiteInspector implements AutoCloseable {
 
+    private static final int HTTPS = 443;
+    private static final Duration HANDSHAKE = Duration.ofSeconds(2);
+
+    /** The server logs each look at its certificate, so a repeated status does not look every time. */
+    private static final Duration SERVED_INTERVAL = Duration.ofMinutes(1);
+
     private final String site;
     private final Kubeconfig kubeconfig;
     private final @Nullable NodeAccess access;
@@ -36,6 +46,8 @@ public final class SiteInspector implements AutoCloseable {
     private final Map<URI, ApiServer> servers = new LinkedHashMap<>();
     private List<KnownNode> known;
     private @Nullable EtcdCertificates certificates;
+    private @Nullable Instant servedEnd;
+    private Instant servedRead = Instant.EPOCH;
 
     /**
      * Creates the inspector.
@@ -101,7 +113,29 @@ public final class SiteInspector implements AutoCloseable {
                 surveys,
                 closed,
                 access != null,
-                certificates);
+                certificates,
+                apiAccess(apiResult.facts()));
+    }
+
+    private ApiAccess apiAccess(@Nullable ClusterFacts facts) {
+        if (facts != null && (servedEnd == null || Instant.now().isAfter(servedRead.plus(SERVED_INTERVAL)))) {
+            URI server = facts.server();
+            servedRead = Instant.now();
+            servedEnd = "https".equals(server.getScheme())
+                    ? ServedCertificates.read(
+                                    server.getHost(), server.getPort() < 0 ? HTTPS : server.getPort(), HANDSHAKE)
+                            .stream()
+                            .map(certificate -> certificate.getNotAfter().toInstant())
+                            .min(Comparator.naturalOrder())
+                            .orElse(null)
+                    : null;
+        }
+        return new ApiAccess(
+                kubeconfig.file().toString(),
+                kubeconfig.addressAdvice().orElse(null),
+                kubeconfig.clientEnd().orElse(null),
+                kubeconfig.authorityEnd().orElse(null),
+                servedEnd);
     }
 
     @Override
@@ -158,7 +192,10 @@ public final class SiteInspector implements AutoCloseable {
         if (open == null || certificates != null) {
             return;
         }
-        for (Map.Entry<String, NodeSurvey> each : surveys.entrySet()) {
+        // One server may have renewed its certificates while another has not.
+        for (Map.Entry<String, NodeSurvey> each : surveys.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getValue().etcdAccessExpired()))
+                .toList()) {
             if (!each.getValue().wal()) {
                 continue;
             }

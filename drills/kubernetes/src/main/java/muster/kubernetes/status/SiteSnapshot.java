@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures why the survey of a server failed, by node name
  * @param hasNodeAccess false if there is no access to the nodes at all
  * @param certificates the certificates for access to etcd; null if they could not be read
+ * @param access what the way to the API depends on
  */
 public record SiteSnapshot(
         String site,
@@ -32,7 +33,8 @@ public record SiteSnapshot(
         Map<String, NodeSurvey> surveys,
         Map<String, String> failures,
         boolean hasNodeAccess,
-        @Nullable EtcdCertificates certificates) {
+        @Nullable EtcdCertificates certificates,
+        ApiAccess access) {
 
     /** Separates the reason from the suggested command in a value of {@code closed}. */
     public static final String NEXT = "; next: ";
@@ -65,14 +67,14 @@ public record SiteSnapshot(
 
     /**
      * Returns the name of a node's etcd member, from the node's annotation or otherwise from the server's files;
-     * null if it has none.
+     * null if it has none. K3s also stores a name beside SQLite, so the name counts only beside a write-ahead log.
      */
     public @Nullable String member(KnownNode node) {
         if (node.member() != null) {
             return node.member();
         }
         NodeSurvey survey = surveys.get(node.name());
-        return survey == null ? null : survey.member();
+        return survey == null || !survey.wal() ? null : survey.member();
     }
 
     /** Returns the datastore of the cluster. */

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param leases one row for each lease of the control plane
  * @param etcd the status of each etcd member; null if they could not be queried, or if there are none
  * @param findings the problems
+ * @param warnings what will be a problem in more than a day; it does not change the exit code
  * @param notChecked what could not be checked, and why
- * @param next suggested commands; empty if there are no problems
+ * @param notExamined what this kind of look does not see; it does not change the exit code
+ * @param next suggested commands; empty if there is nothing to do
  */
 public record SiteStatus(
         String site,
@@ -34,14 +36,18 @@ public record SiteStatus(
         List<LeaseRow> leases,
         @Nullable ClusterStatus etcd,
         List<String> findings,
+        List<String> warnings,
         @JsonProperty("unseen") List<String> notChecked,
+        List<String> notExamined,
         List<String> next) {
 
     public SiteStatus {
         nodes = List.copyOf(nodes);
         leases = List.copyOf(leases);
         findings = List.copyOf(findings);
+        warnings = List.copyOf(warnings);
         notChecked = List.copyOf(notChecked);
+        notExamined = List.copyOf(notExamined);
         next = List.copyOf(next);
     }
 

@@ -48,6 +48,29 @@ same_file() {
     [ -e "$2" ] && [ "$(stat -L -c %d:%i "$1" 2>/dev/null)" = "$(stat -L -c %d:%i "$2")" ]
 }
 
+# print_certificates DATA: the first certificate of each file that K3s keeps in use. Upgrades leave others behind, which nothing renews.
+print_certificates() {
+    for name in client-ca server-ca request-header-ca client-admin client-auth-proxy client-controller client-kube-apiserver \
+        client-scheduler client-supervisor serving-kube-apiserver etcd/server-ca etcd/peer-ca etcd/client etcd/server-client \
+        etcd/peer-server-client; do
+        print_certificate "$1" "server/tls/$name.crt"
+    done
+    for name in client-kubelet serving-kubelet client-k3s-controller; do print_certificate "$1" "agent/$name.crt"; done
+}
+
+print_certificate() {
+    [ -f "$1/$2" ] && [ -r "$1/$2" ] || return 0
+    text='' inside=''
+    while read -r line; do
+        case $line in
+            -----BEGIN\ CERTIFICATE-----*) inside=yes ;;
+            -----END*) [ -z "$inside" ] || break ;;
+            *) [ -z "$inside" ] || text=$text$line ;;
+        esac
+    done <"$1/$2"
+    say "certificate:$2" "$text"
+}
+
 case $verb in
     sources)
         if command -v systemctl >/dev/null; then
@@ -80,6 +103,8 @@ case $verb in
         for program in curl gzip base64 find journalctl ip; do
             command -v "$program" >/dev/null || printf 'lacks %s\n' "$program"
         done
+        say blocks "$(stat -f -c '%a %b %S' "$database/etcd" 2>/dev/null)"
+        print_certificates "${database%/server/db}" | tr -d '\r'
         say end yes
         ;;
     *)

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import muster.engine.command.Suggestion;
 import muster.engine.history.Quorum;
 import muster.engine.run.ClusterStatus;
 import muster.kubernetes.ClusterFacts;
@@ -16,6 +17,7 @@ import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeFacts;
 import muster.kubernetes.Permission;
+import muster.kubernetes.status.ApiAccess;
 import muster.kubernetes.status.KnownNode;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;
@@ -41,6 +43,8 @@ final class SiteDoctorTest {
     private @Nullable String access = "ssh";
     private @Nullable String namespace;
     private SnapshotListing listing = SnapshotListing.EMPTY;
+    private ApiAccess way = new ApiAccess("config", null, null, null, null);
+    private List<ClusterStatus.Finding> etcdFindings = List.of();
     private long ahead;
     private boolean api = true;
 
@@ -96,7 +100,8 @@ final class SiteDoctorTest {
                 Map.of(),
                 closed,
                 access != null,
-                null);
+                null,
+                way);
         ClusterStatus.Row row = new ClusterStatus.Row(
                 "n1", "a1", "https://10.0.0.1:2379", true, "leader", "leader", 7L, 9L, 0L, 1L, "3.6.4", alarms, 1L, 0L);
         ClusterStatus etcd = new ClusterStatus(
@@ -105,12 +110,15 @@ final class SiteDoctorTest {
                 "3.6.4",
                 null,
                 quorum,
+                true,
                 quorum.describe(),
                 "n1",
                 List.of(row),
                 "",
                 "",
                 true,
+                List.of(),
+                etcdFindings,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -135,7 +143,7 @@ final class SiteDoctorTest {
     @Test
     void memberWithoutLeader_isReportedAsDegraded() {
         quorum = new Quorum(3, 2);
-        unwell("etcd", "members", "degraded, tolerates 0 more", "journalctl -u k3s");
+        unwell("etcd", "members", "degraded, tolerates 0 more", "muster status --site prod");
     }
 
     @Test
@@ -254,7 +262,7 @@ final class SiteDoctorTest {
     @Test
     void etcdAlarm_isReported() {
         alarms = List.of("NOSPACE");
-        unwell("etcd", "alarms", "n1: NOSPACE", "etcdctl alarm disarm");
+        unwell("etcd", "alarms", "n1: NOSPACE", "muster status --site prod");
     }
 
     @Test
@@ -296,5 +304,33 @@ final class SiteDoctorTest {
 
         checkups.replaceAll((node, each) -> new NodeCheckup(0, List.of(), 0, 50L, 100L, null));
         unwell("etcd", "snapshot", "K3s's own list was not read: status 500", "k3s etcd-snapshot save");
+    }
+
+    @Test
+    void endingCertificate_isAWarningUntilItsLastDay() {
+        way = new ApiAccess("config", null, NOW.plus(Duration.ofDays(9)), null, NOW.plus(Duration.ofDays(31)));
+        assertThat(judge())
+                .allMatch(SiteFinding::met)
+                .filteredOn(finding -> !finding.remedy().isEmpty())
+                .singleElement()
+                .extracting(SiteFinding::found)
+                .asString()
+                .startsWith("the client certificate in config expires in 9 days");
+
+        way = new ApiAccess("config", null, null, null, NOW.plus(Duration.ofHours(5)));
+        unwell("API", "certificates", "the API server presents expires in 5 h", "restart k3s");
+    }
+
+    @Test
+    void findingOfTheStatus_hasTheSameStepHere() {
+        etcdFindings = List.of(new ClusterStatus.Finding("different-data", true, "their data differs", "save n2"));
+        unwell("etcd", "different data", "their data differs", "save n2");
+    }
+
+    @Test
+    void silentLoopbackAddress_isExplained() {
+        api = false;
+        way = new ApiAccess("config", Suggestion.of("put the address into server:"), null, null, null);
+        assertThat(judge().getFirst().remedy()).isEqualTo("put the address into server:");
     }
 }

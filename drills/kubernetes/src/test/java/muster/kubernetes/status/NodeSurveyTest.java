@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.Timers;
@@ -145,6 +147,65 @@ final class NodeSurveyTest {
         } finally {
             server.destroy();
         }
+    }
+
+    @Test
+    void memberName_countsOnlyBesideAWriteAheadLog() throws Exception {
+        write("var/lib/rancher/k3s/server/db/etcd/name", "n1-0a1b2c3d");
+        write("var/lib/rancher/k3s/server/db/state.db", "");
+        assertThat(status(survey()).nodes().getFirst().member()).isNull();
+
+        Files.createDirectories(folder.resolve("var/lib/rancher/k3s/server/db/etcd/member/wal"));
+        assertThat(status(survey()).nodes().getFirst().member()).isEqualTo("n1-0a1b2c3d");
+        assertThat(survey().disk())
+                .isNotNull()
+                .matches(disk -> disk.freeBytes() > 0 && disk.freeBytes() < disk.sizeBytes());
+    }
+
+    @Test
+    void certificateFiles_giveTheirEnds_andThoseThatK3sDoesNotUseAreLeftOut() throws Exception {
+        certificate("server/tls/etcd/peer-server-client.crt", 20);
+        certificate("agent/client-kubelet.crt", 25);
+        certificate("server/tls/client-admin.crt", 31);
+        certificate("server/tls/left-behind.crt", 1);
+        write("var/lib/rancher/k3s/server/tls/client-ca.crt", "-----BEGIN CERTIFICATE-----\nhalf written");
+
+        SiteStatus status = status(survey());
+
+        assertThat(status.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("server/tls/etcd/peer-server-client.crt on n1 expires in 20 days")
+                .endsWith("the first of 2 certificates on n1");
+        assertThat(status.next().getLast()).endsWith("ssh n1 sudo systemctl restart k3s");
+
+        certificate("server/tls/server-ca.crt", 1);
+        status = status(survey());
+        assertThat(status.findings().getLast()).startsWith("server/tls/server-ca.crt on n1 expires in 24 h");
+        assertThat(status.next()).anyMatch(step -> step.endsWith("k3s certificate rotate-ca"));
+    }
+
+    /** Writes a certificate after its key and with CRLF, which a survey must not mind. */
+    private void certificate(String name, int days) throws IOException, InterruptedException {
+        Process openssl = new ProcessBuilder(
+                        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -keyout - -days %d"
+                                .formatted(days)
+                                .split(" "))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String pem = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        assertThat(openssl.waitFor()).isZero();
+        write("var/lib/rancher/k3s/" + name, pem.replace("\n", "\r\n"));
+    }
+
+    private static SiteStatus status(NodeSurvey survey) {
+        List<KnownNode> nodes = List.of(new KnownNode("n1", null, true, null, null, null));
+        ApiAccess access = new ApiAccess("config", null, null, null, null);
+        return SiteDiagnosis.of(
+                new SiteSnapshot(
+                        "home", "home", null, "silent", nodes, Map.of("n1", survey), Map.of(), true, null, access),
+                null,
+                List.of());
     }
 
     @Test

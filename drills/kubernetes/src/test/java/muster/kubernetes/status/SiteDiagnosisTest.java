@@ -63,12 +63,17 @@ final class SiteDiagnosisTest {
     }
 
     private static ClusterStatus etcd(int voters, int reachable) {
+        return etcd(voters, reachable, reachable * 2 > voters ? "member-down" : "no-quorum");
+    }
+
+    private static ClusterStatus etcd(int voters, int reachable, String finding) {
         return new ClusterStatus(
                 "prod",
                 "etcd",
                 "3.6.4",
                 TIMERS,
                 new Quorum(voters, reachable),
+                true,
                 new Quorum(voters, reachable).describe(),
                 reachable * 2 > voters ? "n1" : null,
                 List.of(new ClusterStatus.Row(
@@ -79,7 +84,9 @@ final class SiteDiagnosisTest {
                 List.of(),
                 reachable == voters
                         ? List.of()
-                        : List.of(new ClusterStatus.Finding("member-down", true, "n3 does not answer")),
+                        : List.of(new ClusterStatus.Finding(finding, true, "n3 does not answer", null)),
+                List.of(),
+                List.of(),
                 List.of(),
                 List.of());
     }
@@ -103,7 +110,17 @@ final class SiteDiagnosisTest {
         ClusterFacts facts = new ClusterFacts(
                 URI.create("https://10.0.0.1:6443/"), "v1.34.4+k3s1", NOW, ahead, nodes, leases, List.of(), List.of());
         return SiteDiagnosis.of(
-                new SiteSnapshot("prod", "ctx", api ? facts : null, apiWords, known, surveys, closed, ssh, null),
+                new SiteSnapshot(
+                        "prod",
+                        "ctx",
+                        api ? facts : null,
+                        apiWords,
+                        known,
+                        surveys,
+                        closed,
+                        ssh,
+                        null,
+                        new ApiAccess("config", null, null, null, null)),
                 etcd,
                 listed);
     }
@@ -291,5 +308,14 @@ final class SiteDiagnosisTest {
                 MachineIdentity.UNKNOWN));
         everyServerIsSurveyed();
         assertThat(judge(etcd(3, 3), List.of()).datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
+    }
+
+    @Test
+    void silentMembers_areNotTakenForALostQuorum() {
+        api = false;
+        SiteStatus status = judge(etcd(3, 1, "not-serving"), listed("n1", "n2", "n3", "n4"));
+        assertThat(status.summary()).isEqualTo("no API server answers");
+        assertThat(status.tolerance()).contains("not known").doesNotContain("stopped");
+        assertThat(status.findings()).noneMatch(finding -> finding.contains("belongs to no node"));
     }
 }

@@ -55,7 +55,7 @@ record HostRefusal(String name, PlainHosts hosts, boolean hasNodeAccess) {
                 && etcd.findings().stream().anyMatch(finding -> finding.code().equals(READS_DENIED))) {
             throw new UserException(
                     SiteError.SITE_WITH_AUTHENTICATION.with(name),
-                    "muster status --endpoints URL,… (read-only), or: etcdctl auth disable");
+                    "muster status --endpoints URL,… --user NAME (read-only)");
         }
     }
 

@@ -36,11 +36,15 @@ public final class K3sRegistration {
         try (SiteStatusCollector collector = new SiteStatusCollector(context, cluster)) {
             SiteSnapshot snapshot = collector.survey();
             if (snapshot.api() == null) {
+                Suggestion check = Suggestion.of(
+                        "kubectl --kubeconfig %s --context %s version", kubeconfig.file(), kubeconfig.context());
                 throw new UserException(
                         SiteError.API_SILENT_AT_REGISTRATION.with(name, snapshot.apiDescription()),
-                        Suggestion.of(
-                                "kubectl --kubeconfig %s --context %s version; if etcd has lost quorum: %s",
-                                kubeconfig.file(), kubeconfig.context(), UnregisteredCluster.suggestion(List.of())));
+                        kubeconfig
+                                .addressAdvice()
+                                .orElseGet(() -> Suggestion.of(
+                                        "%s; if etcd has lost quorum: %s",
+                                        check, UnregisteredCluster.suggestion(List.of()))));
             }
             snapshot.requireWellFormed();
             SiteEntry entry = new SiteEntry(

@@ -2,6 +2,7 @@ package muster.sites.status;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import muster.engine.command.ShellCommand;
@@ -9,8 +10,11 @@ import muster.engine.command.Suggestion;
 import muster.engine.fault.Ledger;
 import muster.etcd.EtcdAccess;
 import muster.etcd.EtcdCommands;
+import muster.etcd.EtcdCommands.Target;
 import muster.etcd.EtcdctlOptions;
 import muster.lab.Lab;
+import muster.lab.LabFacts;
+import muster.lab.LabService;
 import muster.sites.SiteContext;
 import muster.sites.registry.PlainHosts;
 
@@ -21,25 +25,26 @@ public final class EtcdSiteCommands {
 
     /** Combines the parts that differ between sites. */
     private record Commands(
-            Starter starter,
-            Function<String, Suggestion> connection,
-            Etcdctl etcdctl,
-            Function<List<String>, Suggestion> inspection)
+            Function<Target, Suggestion> starter,
+            Function<Target, Suggestion> logReader,
+            BiFunction<List<Target>, List<List<String>>, Suggestion> caller,
+            Function<List<String>, Suggestion> inspection,
+            boolean managed)
             implements EtcdCommands {
 
         @Override
-        public Suggestion start(String member, String address) {
-            return starter.start(member, address);
+        public Suggestion start(Target member) {
+            return starter.apply(member);
         }
 
         @Override
-        public Suggestion connect(String peers) {
-            return connection.apply(peers);
+        public Suggestion log(Target member) {
+            return logReader.apply(member);
         }
 
         @Override
-        public Suggestion etcdctl(List<String> endpoints, List<List<String>> calls) {
-            return etcdctl.calls(endpoints, calls);
+        public Suggestion etcdctl(List<Target> members, List<List<String>> calls) {
+            return caller.apply(members, calls);
         }
 
         @Override
@@ -48,45 +53,76 @@ public final class EtcdSiteCommands {
         }
     }
 
-    private interface Starter {
-        Suggestion start(String member, String address);
-    }
-
-    private interface Etcdctl {
-        Suggestion calls(List<String> endpoints, List<List<String>> calls);
-    }
-
     /** Returns the commands for members that are known only by their addresses. */
     public static EtcdCommands endpoints(SiteContext context, EtcdAccess access) {
         EtcdctlOptions options = options(context, access);
         return new Commands(
-                (_, address) -> Suggestion.of("start etcd at %s", address),
-                EtcdSiteCommands::openWay,
-                options::calls,
+                member -> Suggestion.of("start etcd at %s", member.address()),
+                member -> Suggestion.of("read the log of etcd at %s", member.address()),
+                (members, calls) ->
+                        options.calls(members.stream().map(Target::address).toList(), calls),
                 endpoints -> Suggestion.of(
                         "%s",
                         ShellCommand.of("muster", "status", "--endpoints", String.join(",", endpoints))
-                                .with(files(access))));
+                                .with(files(access))
+                                .with(
+                                        access.login() == null
+                                                ? List.of()
+                                                : List.of(
+                                                        "--user", access.login().user()))),
+                false);
     }
 
-    /** Returns the commands for plain hosts. */
+    /** Returns the commands for plain hosts. They name the site's own URLs, because a tunnel ends with this process. */
     static EtcdCommands hosts(SiteContext context, String site, PlainHosts hosts, EtcdAccess access) {
+        EtcdctlOptions options = options(context, access);
         return new Commands(
-                (member, _) -> restart(member, hosts.etcdUnit()),
-                EtcdSiteCommands::openWay,
-                options(context, access)::calls,
-                _ -> Suggestion.of("muster status --site %s", site));
+                member -> start(member, hosts.etcdUnit()),
+                member -> journal(member, hosts.etcdUnit()),
+                (members, calls) -> {
+                    Suggestion command = options.calls(
+                            members.stream().map(member -> url(hosts, member)).toList(), calls);
+                    return hosts.etcd().stream().allMatch(server -> server.inner() == null)
+                            ? command
+                            : Suggestion.of("where these addresses can be reached: %s", command);
+                },
+                _ -> Suggestion.of("muster status --site %s", site),
+                false);
+    }
+
+    private static String url(PlainHosts hosts, Target member) {
+        return hosts.etcd().stream()
+                .filter(server -> server.node().equals(member.name()))
+                .map(PlainHosts.Server::url)
+                .findFirst()
+                .orElse(member.advertised());
     }
 
     /** Returns the commands for the lab, whose members this machine reaches through sockets. */
     public static EtcdCommands lab(SiteContext context, Lab lab) {
         EtcdctlOptions options = options(context, EtcdAccess.plaintext());
         ShellCommand up = lab.facts().spec().command();
+        List<String> sockets = List.of(lab.endpoints().split(","));
         return new Commands(
-                (_, _) -> afterHeal(context, Suggestion.of("%s", up)),
-                _ -> afterHeal(context, Suggestion.of("muster lab down && %s", up)),
-                (_, calls) -> options.calls(List.of(lab.endpoints().split(",")), calls),
-                _ -> Suggestion.of("muster status"));
+                _ -> afterHeal(context, Suggestion.of("%s", up)),
+                // The first command also resumes a member that is paused.
+                member -> afterHeal(context, Suggestion.of("%s; muster lab logs %s", up, member.name())),
+                (members, calls) -> options.calls(socketsOf(members, lab, sockets), calls),
+                _ -> Suggestion.of("muster status"),
+                true);
+    }
+
+    /** The lab has one socket for each etcd member, in their order. */
+    private static List<String> socketsOf(List<Target> members, Lab lab, List<String> sockets) {
+        List<String> names = lab.facts().members().stream()
+                .filter(member -> member.service() == LabService.ETCD)
+                .map(LabFacts.LabMember::name)
+                .toList();
+        List<String> chosen = members.stream()
+                .filter(member -> names.contains(member.name()))
+                .map(member -> sockets.get(names.indexOf(member.name())))
+                .toList();
+        return chosen.isEmpty() ? sockets : chosen;
     }
 
     /**
@@ -106,11 +142,14 @@ public final class EtcdSiteCommands {
                 false,
                 List.of());
         return new Commands(
-                (member, _) -> restart(member, "k3s"),
-                EtcdSiteCommands::openWay,
-                (endpoints, calls) -> Suggestion.of(
-                        "on %s, as root: %s", node, options.calls(List.of("https://127.0.0.1:2379"), calls)),
-                _ -> Suggestion.of("muster status --site %s", site));
+                member -> start(member, "k3s"),
+                member -> journal(member, "k3s"),
+                (members, calls) -> Suggestion.of(
+                        "on %s, as root: %s",
+                        node,
+                        options.calls(members.stream().map(Target::advertised).toList(), calls)),
+                _ -> Suggestion.of("muster status --site %s", site),
+                true);
     }
 
     private static EtcdctlOptions options(SiteContext context, EtcdAccess access) {
@@ -122,15 +161,20 @@ public final class EtcdSiteCommands {
         return Ledger.openIn(context.state().ledger()).isEmpty() ? otherwise : Suggestion.of("muster heal");
     }
 
-    private static Suggestion openWay(String peers) {
-        return Suggestion.of("allow traffic between the other members and %s in the firewalls", peers);
+    /** Not a restart: a member that only this machine cannot reach may be one that the quorum needs. */
+    private static Suggestion start(Target member, String unit) {
+        return onNode(member, Suggestion.of("systemctl start %s", unit));
+    }
+
+    private static Suggestion journal(Target member, String unit) {
+        return onNode(member, Suggestion.of("journalctl -u %s -n 50", unit));
     }
 
     /** A member can have any name. One that begins with a hyphen would be an option of ssh. */
-    private static Suggestion restart(String member, String unit) {
-        return member.startsWith("-")
-                ? Suggestion.of("restart %s on the node of %s", unit, member)
-                : Suggestion.of("ssh %s sudo systemctl restart %s", member, unit);
+    private static Suggestion onNode(Target member, Suggestion command) {
+        return member.name().startsWith("-")
+                ? Suggestion.of("on the node of %s: sudo %s", member.name(), command)
+                : Suggestion.of("ssh %s sudo %s", member.name(), command);
     }
 
     private static List<String> files(EtcdAccess access) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import muster.engine.cluster.DataDisk;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
@@ -18,6 +19,7 @@ import muster.engine.history.Member;
 import muster.engine.history.Timers;
 import muster.engine.run.Endpoints;
 import muster.etcd.EtcdAccess;
+import muster.etcd.EtcdHosts;
 import muster.etcd.EtcdInspector;
 import muster.etcd.EtcdStore;
 import muster.kubernetes.NodeAccess;
@@ -122,7 +124,8 @@ public final class HostStatusCollector implements AutoCloseable {
         if (access == null) {
             unseen.add("systemd status of the hosts: no SSH access is configured (--ssh of muster site add)");
         }
-        StoreStatuses both = new StoreStatusCollector(etcd(units), postgres, List.of()).inspect(deadline);
+        StoreStatuses both =
+                new StoreStatusCollector(etcd(units), postgres, List.of()).inspect(deadline, etcdHosts(units));
         List<String> findings = new ArrayList<>();
         List<String> next = new ArrayList<>();
         List<HostsStatus.UnitRow> rows = new ArrayList<>();
@@ -172,6 +175,17 @@ public final class HostStatusCollector implements AutoCloseable {
             }
         }
         return units;
+    }
+
+    private static EtcdHosts etcdHosts(Units units) {
+        Map<String, DataDisk> disks = new LinkedHashMap<>();
+        units.surveys().forEach((hostUnit, survey) -> {
+            DataDisk disk = survey.disk();
+            if (disk != null) {
+                disks.put(hostUnit.host(), disk);
+            }
+        });
+        return new EtcdHosts(disks, false);
     }
 
     private HostUnit etcd(PlainHosts.Server server) {

@@ -2,13 +2,19 @@ package muster.sites.status;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import muster.engine.cluster.DataDisk;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
 import muster.engine.run.ClusterStatus;
 import muster.engine.run.Endpoints;
+import muster.etcd.EtcdHosts;
 import muster.etcd.EtcdInspector;
 import muster.etcd.EtcdKeys;
 import muster.etcd.EtcdStore;
@@ -21,6 +27,7 @@ import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.NodeSurvey;
 import muster.kubernetes.status.SiteInspector;
 import muster.kubernetes.status.SiteSnapshot;
+import muster.sites.EtcdMetricsPorts;
 import muster.sites.K3sCluster;
 import muster.sites.NodeAccessFactory;
 import muster.sites.SiteContext;
@@ -41,6 +48,7 @@ public final class SiteStatusCollector implements AutoCloseable {
     private @Nullable EtcdInspector etcd;
     private List<Member> asked = List.of();
     private List<Member> others = List.of();
+    private volatile Set<String> surveyed = Set.of();
 
     public SiteStatusCollector(SiteContext context, K3sCluster cluster) {
         this.context = context;
@@ -95,17 +103,22 @@ public final class SiteStatusCollector implements AutoCloseable {
         EtcdCertificates certificates = snapshot.certificates();
         List<Member> members =
                 etcdEndpoints == null || certificates == null ? List.of() : etcdEndpoints.members(snapshot);
-        if (members.isEmpty()) {
+        if (members.isEmpty() || expired(snapshot)) {
             return new CollectedStatus(snapshot, null, List.of());
         }
         EtcdInspector inspector = inspector(snapshot, members);
-        ClusterStatus status = inspector.inspect(deadline);
+        Map<String, DataDisk> disks = new HashMap<>();
+        snapshot.surveys()
+                .forEach((node, survey) -> Optional.ofNullable(survey.disk()).ifPresent(disk -> disks.put(node, disk)));
+        EtcdHosts hosts = new EtcdHosts(disks, true);
+        surveyed = Set.copyOf(snapshot.surveys().keySet());
+        ClusterStatus status = inspector.inspect(deadline, hosts);
         List<ListedEtcdMember> listed = inspector.listed();
         List<Member> found = withoutNode(snapshot, listed);
         if (!listed.isEmpty() && !found.equals(others)) {
             others = found;
             inspector = inspector(snapshot, members);
-            status = inspector.inspect(deadline);
+            status = inspector.inspect(deadline, hosts);
         }
         return new CollectedStatus(
                 snapshot,
@@ -115,6 +128,13 @@ public final class SiteStatusCollector implements AutoCloseable {
                         .toList());
     }
 
+    /** Returns whether the certificates for etcd have expired. The diagnosis reports that, beside all that needs no etcd. */
+    private static boolean expired(SiteSnapshot snapshot) {
+        String origin = Objects.requireNonNull(snapshot.certificates()).origin();
+        NodeSurvey survey = snapshot.surveys().get(origin.substring(0, origin.indexOf(':')));
+        return survey != null && survey.etcdAccessExpired();
+    }
+
     /** Returns the inspector of these members, and of those that only etcd's own list has. */
     private EtcdInspector inspector(SiteSnapshot snapshot, List<Member> members) {
         List<Member> all = Stream.concat(members.stream(), others.stream()).toList();
@@ -122,13 +142,16 @@ public final class SiteStatusCollector implements AutoCloseable {
         if (current == null || !all.equals(asked)) {
             EtcdCertificates certificates = Objects.requireNonNull(snapshot.certificates());
             if (store == null) {
+                EtcdMetricsPorts ports = new EtcdMetricsPorts(Objects.requireNonNull(access));
                 store = EtcdStore.withoutHttp(
                         members,
                         new EtcdKeys(
                                 certificates.origin(),
                                 certificates.authority(),
                                 certificates.certificate(),
-                                certificates.key()));
+                                certificates.key()),
+                        // Only a server that was reached gets a tunnel. A member without a node has any name.
+                        member -> surveyed.contains(member.node()) ? ports.of(member) : Optional.empty());
             }
             current = new EtcdInspector(
                     new Endpoints(cluster.name(), all, timers(snapshot)),

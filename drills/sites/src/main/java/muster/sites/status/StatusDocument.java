@@ -1,5 +1,6 @@
 package muster.sites.status;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param k3s what only K3s has; null for other sites
  * @param sharedNodes describes the members and servers that share a node
  * @param findings the problems beyond those of the stores
- * @param notChecked what could not be checked, and why
+ * @param warnings what will be a problem in more than a day, beyond the stores; it does not change the exit code
+ * @param notChecked what could not be checked, and why; includes {@code notExamined}, and the stores' own lists after their names
+ * @param notExamined what this kind of look does not see, beyond the stores; it does not change the exit code
  * @param next suggested commands beyond those of the stores
  */
 @FormatVersion(1)
@@ -37,7 +40,9 @@ public record StatusDocument(
         @Nullable K3s k3s,
         List<String> sharedNodes,
         List<String> findings,
+        List<String> warnings,
         List<String> notChecked,
+        List<String> notExamined,
         List<String> next) {
 
     public StatusDocument {
@@ -45,8 +50,37 @@ public record StatusDocument(
         postgres = List.copyOf(postgres);
         sharedNodes = List.copyOf(sharedNodes);
         findings = List.copyOf(findings);
-        notChecked = List.copyOf(notChecked);
+        warnings = List.copyOf(warnings);
+        notChecked = Stream.of(notChecked, notExamined, ofStores(etcd, postgres))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        notExamined = List.copyOf(notExamined);
         next = List.copyOf(next);
+    }
+
+    /** Returns what this look should have seen beyond the stores, and did not. */
+    public List<String> missed() {
+        List<String> others = ofStores(etcd, postgres);
+        return notChecked.stream()
+                .filter(text -> !notExamined.contains(text) && !others.contains(text))
+                .toList();
+    }
+
+    private static List<String> ofStores(@Nullable ClusterStatus etcd, List<Postgres> postgres) {
+        List<String> all = new ArrayList<>();
+        if (etcd != null) {
+            etcd.notChecked().forEach(text -> all.add("etcd: " + text));
+        }
+        for (Postgres cluster : postgres) {
+            String name = cluster.pods().isEmpty() ? "PostgreSQL" : "PostgreSQL " + cluster.name();
+            PostgresStatus servers = cluster.servers();
+            Stream.concat(
+                            cluster.notChecked().stream(),
+                            servers == null ? Stream.empty() : servers.notChecked().stream())
+                    .forEach(text -> all.add(name + ": " + text));
+        }
+        return all;
     }
 
     @DeprecatedField(use = "k3s.context")
@@ -239,6 +273,8 @@ public record StatusDocument(
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -256,7 +292,9 @@ public record StatusDocument(
                 null,
                 status.sharedNodes(),
                 status.findings(),
+                List.of(),
                 status.notChecked(),
+                List.of(),
                 status.next());
     }
 
@@ -296,7 +334,9 @@ public record StatusDocument(
                         status.leases()),
                 sharedNodes,
                 status.findings(),
+                status.warnings(),
                 Stream.concat(status.notChecked().stream(), more.stream()).toList(),
+                status.notExamined(),
                 status.next());
     }
 

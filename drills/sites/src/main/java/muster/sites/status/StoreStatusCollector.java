@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import muster.engine.run.ClusterStatus;
+import muster.etcd.EtcdHosts;
 import muster.etcd.EtcdInspector;
 import muster.postgres.status.PostgresInspector;
 import muster.postgres.status.PostgresStatus;
@@ -29,13 +30,19 @@ public record StoreStatusCollector(
      * @param deadline how long a member may take for each response
      */
     public StoreStatuses inspect(Duration deadline) throws InterruptedException {
+        return inspect(deadline, EtcdHosts.UNSEEN);
+    }
+
+    /** Returns the same, with what a shell on etcd's hosts has shown. */
+    public StoreStatuses inspect(Duration deadline, EtcdHosts hosts) throws InterruptedException {
         if (etcd == null || postgres == null) {
             return new StoreStatuses(
-                    etcd == null ? null : etcd.inspect(deadline), postgres == null ? null : postgres.inspect(deadline));
+                    etcd == null ? null : etcd.inspect(deadline, hosts),
+                    postgres == null ? null : postgres.inspect(deadline));
         }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<PostgresStatus> secondary = threads.submit(() -> postgres.inspect(deadline));
-            ClusterStatus here = etcd.inspect(deadline);
+            ClusterStatus here = etcd.inspect(deadline, hosts);
             return new StoreStatuses(here, secondary.get());
         } catch (ExecutionException e) {
             throw new IllegalStateException("a status query must not fail", e.getCause());

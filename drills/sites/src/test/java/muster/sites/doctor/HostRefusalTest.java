@@ -68,6 +68,7 @@ final class HostRefusalTest {
                 "3.5",
                 null,
                 new Quorum(3, answers ? 3 : 0),
+                answers,
                 "",
                 null,
                 rows,
@@ -76,6 +77,8 @@ final class HostRefusalTest {
                 false,
                 List.of(),
                 findings,
+                List.of(),
+                List.of(),
                 List.of(),
                 List.of());
         return new HostsStatus("old", List.of(), etcd, null, List.of(), List.of(), List.of(), List.of());
@@ -96,7 +99,7 @@ final class HostRefusalTest {
 
     @Test
     void etcdWithAuthentication_isRefused() {
-        ClusterStatus.Finding denied = new ClusterStatus.Finding("reads-denied", false, "authentication is on");
+        ClusterStatus.Finding denied = new ClusterStatus.Finding("reads-denied", false, "authentication is on", null);
         assertThatThrownBy(() -> refusal.requireReadable(status(true, "follower", List.of(denied))))
                 .satisfies(error(SiteError.SITE_WITH_AUTHENTICATION));
         assertThatCode(() -> refusal.requireReadable(status(true, "no leader", List.of())))

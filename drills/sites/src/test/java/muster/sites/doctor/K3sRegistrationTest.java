@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
+import muster.engine.error.UserException;
 import muster.engine.history.StateFolder;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
@@ -59,7 +60,13 @@ class K3sRegistrationTest {
         api.close();
 
         assertThatThrownBy(() -> new K3sRegistration(context).add("prod", kubeconfig, null, false))
-                .satisfies(error(SiteError.API_SILENT_AT_REGISTRATION).with("site", "prod"));
+                .satisfies(error(SiteError.API_SILENT_AT_REGISTRATION).with("site", "prod"))
+                .isInstanceOfSatisfying(
+                        UserException.class,
+                        refused -> assertThat(refused.remedy())
+                                .as("the address is a loopback one, as in K3s's own kubeconfig")
+                                .contains("server:")
+                                .doesNotContain("recover"));
         assertThat(context.registry().names()).isEmpty();
     }
 
