@@ -40,9 +40,14 @@ public final class ValueTable {
 
     /** Returns the code of null, of a scalar that compares by value, or of a list, set or map of such values. Integers must be longs. */
     public int code(@Nullable Object value) {
+        // Nearly all values are of these two kinds, and a switch on types costs several times as much.
+        if (value == null) {
+            return NIL;
+        }
+        if (value instanceof Long number && number >= 0 && number < 1 << 30) {
+            return number.intValue() * 2 + 1;
+        }
         return switch (value) {
-            case null -> NIL;
-            case Long number when number >= 0 && number < 1 << 30 -> number.intValue() * 2 + 1;
             case Set<?> set -> collection(Shape.SET, set);
             case List<?> list -> collection(Shape.VECTOR, list);
             case Map<?, ?> map -> map(map);

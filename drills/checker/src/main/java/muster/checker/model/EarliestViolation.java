@@ -1,8 +1,6 @@
 package muster.checker.model;
 
-import java.util.Arrays;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import muster.checker.history.CallTable;
 import muster.checker.search.CheckerResult;
 import muster.checker.search.SearchBudget;
@@ -26,24 +24,14 @@ final class EarliestViolation {
     private final CallTable table;
     private final SearchBudget budget;
     private final BiFunction<CallTable, SearchBudget, CheckerResult> model;
-    /** The times at which a result became known, ascending. */
-    private final long[] times;
+    /** True if the last start that was decided is too long to search. */
+    private boolean scanned;
 
     private EarliestViolation(
             CallTable table, SearchBudget budget, BiFunction<CallTable, SearchBudget, CheckerResult> model) {
         this.table = table;
         this.budget = budget;
         this.model = model;
-        int[] answered = table.byEnd(
-                IntStream.range(0, table.size()).filter(table::answered).toArray());
-        long[] ends = new long[answered.length];
-        int distinct = 0;
-        for (int call : answered) {
-            if (distinct == 0 || ends[distinct - 1] != table.end(call)) {
-                ends[distinct++] = table.end(call);
-            }
-        }
-        times = Arrays.copyOf(ends, distinct);
     }
 
     /** Decides a table with a model. */
@@ -57,16 +45,25 @@ final class EarliestViolation {
 
     private Violation before(Violation any) {
         Violation best = any;
-        int clean = -1;
-        int broken = times.length - 1;
+        // The start up to the first time holds, and that up to the second is broken.
+        long clean = Long.MAX_VALUE;
+        long broken = Long.MIN_VALUE;
+        for (int call = 0; call < table.size(); call++) {
+            if (table.answered(call)) {
+                clean = Math.min(clean, table.end(call) - 1);
+                broken = Math.max(broken, table.end(call));
+            }
+        }
+        long anyTime = lastEnd(any, broken);
         for (int step = 0; broken - clean > 1; step++) {
-            int guess = lastEnd(best, broken);
+            long guess = lastEnd(best, broken);
             boolean adjacent = guess == clean + 1;
-            if (adjacent && guess >= MOST_SEARCHED) {
+            if (adjacent && scanned) {
                 break;
             }
             boolean back = guess > clean && (step < STEPS_BACK || step % 2 == 0);
-            int probe = adjacent ? guess : back ? guess - 1 : ((guess > clean ? guess : broken) + clean) >>> 1;
+            long middle = clean + ((guess > clean ? guess : broken) - clean) / 2;
+            long probe = adjacent ? guess : back ? guess - 1 : middle;
             CheckerResult result = decide(probe, false, budget.verdictOnly());
             if (result instanceof CheckerResult.Broken(Violation earlier)) {
                 best = earlier;
@@ -77,9 +74,8 @@ final class EarliestViolation {
                 clean = probe;
             }
         }
-        int time = lastEnd(best, broken);
-        if (time == lastEnd(any, times.length - 1)
-                && any.witness().size() <= best.witness().size()) {
+        long time = lastEnd(best, broken);
+        if (time == anyTime && any.witness().size() <= best.witness().size()) {
             return any;
         }
         // The probes shrank no witness, and did not see whether an unknown value was written later.
@@ -93,17 +89,18 @@ final class EarliestViolation {
         return best;
     }
 
-    private CheckerResult decide(int time, boolean later, SearchBudget effort) {
-        CallTable start = table.until(times[time], later);
-        return model.apply(start, effort.withRounds(start.size() > MOST_SEARCHED ? 0 : ROUNDS));
+    private CheckerResult decide(long time, boolean later, SearchBudget effort) {
+        CallTable start = table.until(time, later);
+        scanned = start.size() > MOST_SEARCHED;
+        return model.apply(start, effort.withRounds(scanned ? 0 : ROUNDS));
     }
 
-    /** The index of the last time at which a call of a witness ended, but at most a given one. */
-    private int lastEnd(Violation violation, int most) {
-        return violation.witness().stream()
-                .filter(table::answered)
-                .mapToInt(call -> Math.min(most, Arrays.binarySearch(times, table.end(call))))
-                .max()
-                .orElse(most);
+    /** The last time at which a call of a witness was answered, but at most a given one. */
+    private long lastEnd(Violation violation, long most) {
+        long last = Long.MIN_VALUE;
+        for (int call : violation.witness()) {
+            last = table.answered(call) ? Math.max(last, table.end(call)) : last;
+        }
+        return last == Long.MIN_VALUE ? most : Math.min(most, last);
     }
 }

@@ -41,6 +41,7 @@ final class JepsenEvents {
     private final EventFields fields;
     private final Map<Integer, Integer> open = new HashMap<>();
     private final Map<String, Optional<CallType>> functions = new HashMap<>();
+    private final Map<String, String> types = new HashMap<>();
     /** Invocations without the value that they write. Each is refused, unless its completion has the value. */
     private final Map<Integer, RefusedEvent> awaitingValue = new LinkedHashMap<>();
 
@@ -149,7 +150,7 @@ final class JepsenEvents {
             throw HistoryProblem.UNKNOWN_FUNCTION.at(line, EdnParser.quote(function));
         }
         fields.noteUnread(line);
-        CallStatus status = switch (name(type).toLowerCase(Locale.ROOT)) {
+        CallStatus status = switch (types.computeIfAbsent(name(type), word -> word.toLowerCase(Locale.ROOT))) {
             case "invoke" -> null;
             case "ok" -> CallStatus.OK;
             case "fail" -> mismatch && call == CallType.COMPARE_AND_SET ? CallStatus.MISMATCH : CallStatus.FAILED;

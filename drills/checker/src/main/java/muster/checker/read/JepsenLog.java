@@ -3,6 +3,7 @@ package muster.checker.read;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import muster.checker.history.EdnName;
 import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryFormat;
@@ -27,6 +28,9 @@ final class JepsenLog {
             + "|jepsen\\.(?:util|print):?(?:\\h+-)?\\h++(?:\\d++\\h*+(?::|$)|\\{.*:type\\h)");
 
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
+    private static final EdnName[] COMMON = Stream.of("invoke", "ok", "read", "write", "add")
+            .map(word -> new EdnName(word, true))
+            .toArray(EdnName[]::new);
     private static final boolean[] LINE_END = ByteCursor.stops("\r\n");
 
     private JepsenLog() {}
@@ -104,11 +108,21 @@ final class JepsenLog {
         }
         EventFields fields = events.fields();
         fields.set(EventFields.PROCESS, Long.parseLong(line, from, type, 10));
-        fields.set(EventFields.TYPE, line.substring(type + 2, function));
-        fields.set(EventFields.FUNCTION, new EdnName(line.substring(function + 2, value), true));
+        fields.set(EventFields.TYPE, keyword(line, type + 2, function));
+        fields.set(EventFields.FUNCTION, keyword(line, function + 2, value));
         fields.set(EventFields.VALUE, nil ? null : (Object) Long.parseLong(line, value + 1, line.length(), 10));
         events.add(number);
         return true;
+    }
+
+    /** Spares a copy and its hash code for the words of nearly every line. */
+    private static EdnName keyword(String line, int from, int to) {
+        for (EdnName word : COMMON) {
+            if (word.name().length() == to - from && line.startsWith(word.name(), from)) {
+                return word;
+            }
+        }
+        return new EdnName(line.substring(from, to), true);
     }
 
     private static boolean isNumber(String line, int from, int to) {
