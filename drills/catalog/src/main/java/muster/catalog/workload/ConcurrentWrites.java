@@ -23,8 +23,10 @@ record ConcurrentWrites() implements DynamoWorkload {
             _ -> new ConcurrentWrites());
 
     private static final String KEY = "document";
-    private static final Variant LAST_WINS =
-            Variant.wrong("last-write-wins", "no rule for conflicts", "keep the version with the highest stamp");
+    private static final String ANOMALY = "silently lost writes";
+
+    private static final Variant LAST_WINS = Variant.wrong(
+            "last-write-wins", "no rule for conflicts", List.of(ANOMALY), "keep the version with the highest stamp");
     private static final Variant SIBLINGS = Variant.right(
             "siblings",
             "siblings",
@@ -47,7 +49,7 @@ record ConcurrentWrites() implements DynamoWorkload {
 
     @Override
     public String anomaly() {
-        return "silently lost writes";
+        return ANOMALY;
     }
 
     @Override
@@ -107,8 +109,8 @@ record ConcurrentWrites() implements DynamoWorkload {
                 .figure("reads that showed a conflict", conflicts)
                 .undecidedIf(
                         !DynamoWorkload.anyDuringFault(history, puts), "no write was acknowledged during the fault")
+                .anomaly(ANOMALY, lost.size())
                 .build(
-                        lost.size(),
                         lost.isEmpty()
                                 ? "none vanished, and %s showed a conflict"
                                         .formatted(Quantities.count(conflicts, "read"))

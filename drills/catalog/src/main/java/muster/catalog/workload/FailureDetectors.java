@@ -32,7 +32,10 @@ record FailureDetectors() implements ComparedProgram {
             List.of(),
             _ -> new FailureDetectors());
 
-    private static final Variant TIMEOUT = Variant.wrong("timeout", "a fixed time-out", "suspect = silence > 500 ms");
+    private static final String ANOMALY = "false suspicions";
+
+    private static final Variant TIMEOUT =
+            Variant.wrong("timeout", "a fixed time-out", List.of(ANOMALY), "suspect = silence > 500 ms");
     private static final Variant PHI = Variant.right(
             "phi", "phi accrual", "phi = -log10 P(interval > silence), from the last 30 intervals\nsuspect = phi >= 8");
 
@@ -55,7 +58,7 @@ record FailureDetectors() implements ComparedProgram {
 
     @Override
     public String anomaly() {
-        return "false suspicions";
+        return ANOMALY;
     }
 
     @Override
@@ -112,12 +115,9 @@ record FailureDetectors() implements ComparedProgram {
                 .figure("time to suspect a dead node", time)
                 .figure("the times behind that median", range(times))
                 .undecidedIf(times.length == 0, "no dead node was suspected")
-                .build(
-                        wrong.size(),
-                        "nodes that ran were suspected %s, and a dead one %s"
-                                .formatted(
-                                        Quantities.count(wrong.size(), "time"),
-                                        times.length == 0 ? time : "after " + time));
+                .anomaly(ANOMALY, wrong.size())
+                .build("nodes that ran were suspected %s, and a dead one %s"
+                        .formatted(Quantities.count(wrong.size(), "time"), times.length == 0 ? time : "after " + time));
     }
 
     /** Returns each poll at which a node first named a peer that it had not named at the poll before. */

@@ -42,10 +42,19 @@ record IsolationLevels() implements ComparedProgram {
             List.of(),
             _ -> new IsolationLevels());
 
+    private static final String LOST_UPDATES = "lost updates";
+    private static final String WRITE_SKEWS = "write skews";
+
     static final Variant READ_COMMITTED = Variant.wrong(
-            "read-committed", "READ COMMITTED", "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ...; UPDATE ...");
+            "read-committed",
+            "READ COMMITTED",
+            List.of(LOST_UPDATES, WRITE_SKEWS),
+            "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ...; UPDATE ...");
     static final Variant REPEATABLE_READ = Variant.wrong(
-            "repeatable-read", "REPEATABLE READ", "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT ...; UPDATE ...");
+            "repeatable-read",
+            "REPEATABLE READ",
+            List.of(WRITE_SKEWS),
+            "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT ...; UPDATE ...");
     static final Variant SERIALIZABLE =
             Variant.right("serializable", "SERIALIZABLE", "BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT ...; UPDATE ...");
     static final Variant FOR_UPDATE = Variant.right(
@@ -188,15 +197,16 @@ record IsolationLevels() implements ComparedProgram {
             showPrevention(history, result, contended, aborted);
         }
         String share = "%d %%".formatted(Math.round(100.0 * aborted.size() / Math.max(1, contended.size())));
-        return result.figure("lost updates", lost)
-                .figure("write skews", skews.size())
+        return result.figure(LOST_UPDATES, lost)
+                .figure(WRITE_SKEWS, skews.size())
                 .figure("aborted", share)
                 .figure("transactions", contended.size())
                 .undecidedIf(
                         overlapping(contended, (_, _) -> true).isEmpty(),
                         "no two transactions overlapped on the same rows")
+                .anomaly(LOST_UPDATES, lost)
+                .anomaly(WRITE_SKEWS, skews.size())
                 .build(
-                        lost + skews.size(),
                         lost > 0 || !skews.isEmpty()
                                 ? "PostgreSQL lost %s and let %s see a write skew"
                                         .formatted(

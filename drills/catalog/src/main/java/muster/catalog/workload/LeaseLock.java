@@ -50,7 +50,9 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
             List.of(LEASE),
             values -> new LeaseLock(values.get(LEASE)));
 
-    static final Variant LEASE_ONLY = Variant.wrong("lease-only", "a lease alone", """
+    private static final String ANOMALY = "lost updates";
+
+    static final Variant LEASE_ONLY = Variant.wrong("lease-only", "a lease alone", List.of(ANOMALY), """
             lock(lease)
             value = get(counter)
             put(counter, value + 1)
@@ -77,7 +79,7 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
 
     @Override
     public String anomaly() {
-        return "lost updates";
+        return ANOMALY;
     }
 
     @Override
@@ -209,8 +211,8 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
                 .undecidedIf(
                         meanwhile.isEmpty(),
                         "no other client got the lock during the pause; make it outlast the lease with --hold")
+                .anomaly(ANOMALY, lost.size())
                 .build(
-                        lost.size(),
                         lost.isEmpty()
                                 ? "etcd rejected %s and no update was lost"
                                         .formatted(Quantities.count(rejected, "late write"))

@@ -39,8 +39,11 @@ record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
     /** With several keys, some have replicas on both sides of any partition. */
     private static final int KEYS = 7;
 
-    private static final Variant WALL_CLOCK =
-            Variant.wrong("wall-clock", "wall clocks", "stamp = now()\nkeep the version with the highest stamp");
+    private static final String OVERRULED = "overruled writes";
+    private static final String STALE = "stale reads";
+
+    private static final Variant WALL_CLOCK = Variant.wrong(
+            "wall-clock", "wall clocks", List.of(OVERRULED), "stamp = now()\nkeep the version with the highest stamp");
     private static final Variant VERSION_VECTOR = Variant.right(
             "version-vector",
             "version vectors",
@@ -49,7 +52,7 @@ record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
             "hybrid-clock",
             "hybrid clocks",
             "stamp = max(now(), stamp of the client's read + 1)\nkeep the version with the highest stamp");
-    private static final Variant DISJOINT = Variant.wrong("r1-w1", "R + W <= N", "N = 3, R = 1, W = 1");
+    private static final Variant DISJOINT = Variant.wrong("r1-w1", "R + W <= N", List.of(STALE), "N = 3, R = 1, W = 1");
     private static final Variant OVERLAPPING = Variant.right("r2-w2", "R + W > N", "N = 3, R = 2, W = 2");
 
     @Override
@@ -74,7 +77,7 @@ record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
 
     @Override
     public String anomaly() {
-        return skewed ? "overruled writes" : "stale reads";
+        return skewed ? OVERRULED : STALE;
     }
 
     @Override
@@ -158,8 +161,8 @@ record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
                 .figure("rounds without an answer", unanswered)
                 .undecidedIf(
                         !DynamoWorkload.anyDuringFault(history, readBack), "no write was read back during the fault")
+                .anomaly(anomaly(), stale.size())
                 .build(
-                        stale.size(),
                         stale.isEmpty()
                                 ? "every write was read back"
                                         + (unanswered == 0

@@ -38,10 +38,13 @@ record RetriedTransfers() implements ComparedProgram {
     static final WorkloadDefinition DEFINITION = new WorkloadDefinition(
             KIND, "Transfers that time out, and are sent again or not.", 3, List.of(), _ -> new RetriedTransfers());
 
-    static final Variant RETRY = Variant.wrong("retry", "a plain retry", """
+    private static final String LOST = "lost transfers";
+    private static final String DOUBLED = "doubled transfers";
+
+    static final Variant RETRY = Variant.wrong("retry", "a plain retry", List.of(DOUBLED), """
             UPDATE accounts SET ...;  -- after a time-out: send it again
             """);
-    static final Variant NO_RETRY = Variant.wrong("no-retry", "no retry", """
+    static final Variant NO_RETRY = Variant.wrong("no-retry", "no retry", List.of(LOST), """
             UPDATE accounts SET ...;  -- after a time-out: give up
             """);
     static final Variant KEYED = Variant.right("idempotency-key", "an idempotency key", """
@@ -197,7 +200,9 @@ record RetriedTransfers() implements ComparedProgram {
                                 .count())
                 .figure("effect", effect(!lost.isEmpty(), !doubled.isEmpty()))
                 .undecidedIf(timedOut.isEmpty(), "no transfer timed out; the fault must outlast the deadline")
-                .build(lost.size() + doubled.size(), summary(lost.size(), doubled.size(), timedOut.size()));
+                .anomaly(LOST, lost.size())
+                .anomaly(DOUBLED, doubled.size())
+                .build(summary(lost.size(), doubled.size(), timedOut.size()));
     }
 
     private static String effect(boolean lost, boolean doubled) {

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.QuantityFormat;
+import muster.engine.history.CallCount;
 import muster.engine.history.Interval;
 import muster.engine.history.Operation;
 import muster.engine.history.StoreKind;
@@ -45,10 +47,15 @@ record RetryStorm(Duration service) implements ComparedProgram {
             List.of(SERVICE),
             values -> new RetryStorm(values.get(SERVICE)));
 
-    static final Variant RETRY =
-            Variant.wrong("retry", "plain retries", "on a time-out: try again at once, up to 4 attempts");
+    private static final String ANOMALY = "requests that failed long after the fault";
+
+    static final Variant RETRY = Variant.wrong(
+            "retry", "plain retries", List.of(ANOMALY), "on a time-out: try again at once, up to 4 attempts");
     static final Variant BACK_OFF = Variant.wrong(
-            "back-off", "back-off alone", "on a time-out: sleep(random(200 ms << attempt)), then try again");
+            "back-off",
+            "back-off alone",
+            List.of(ANOMALY),
+            "on a time-out: sleep(random(200 ms << attempt)), then try again");
     static final Variant BUDGET = Variant.right("budget", "a retry budget", """
             on a request: tokens = min(10, tokens + 0.1)
             on a time-out: if (tokens >= 1) { tokens -= 1; back off; try again }
@@ -80,7 +87,7 @@ record RetryStorm(Duration service) implements ComparedProgram {
 
     @Override
     public String anomaly() {
-        return "requests that failed long after the fault";
+        return ANOMALY;
     }
 
     @Override
@@ -148,8 +155,18 @@ record RetryStorm(Duration service) implements ComparedProgram {
         double rate = (requests.size() - 1.0)
                 * SECOND
                 / Math.max(1, end - requests.getFirst().sentNanos());
-        boolean lasts = failed * 2 > late.size();
-        Optional<Long> back = lasts ? Optional.empty() : Optional.of(recovery(requests, over));
+        // A stall of the machine fails requests for a moment; an outage that lasts fails some in every part.
+        boolean steady = new CallCount(late.size(), failed).steady();
+        boolean lasts =
+                !steady
+                        && IntStream.range(0, WATCHED_PARTS)
+                                .allMatch(part -> late
+                                        .subList(
+                                                late.size() * part / WATCHED_PARTS,
+                                                late.size() * (part + 1) / WATCHED_PARTS)
+                                        .stream()
+                                        .anyMatch(request -> !request.outcome().acknowledged()));
+        Optional<Long> back = steady ? recovery(requests, over, end - SECOND) : Optional.empty();
         result.figure("goodput back after", back.map(RetryStorm::seconds).orElse("> " + seconds(end - over)))
                 .figure("answered at the end", percent(late.size() - failed, late.size()))
                 .figure(
@@ -167,28 +184,39 @@ record RetryStorm(Duration service) implements ComparedProgram {
                             .formatted(capacity, rate));
         }
         return result.undecidedIf(
+                        back.isEmpty(),
+                        "%d of the last %d requests failed, too many for a recovery and too few for a lasting outage"
+                                .formatted(failed, late.size()))
+                .undecidedIf(
                         history.of("attempt").stream()
                                 .allMatch(attempt -> attempt.outcome().acknowledged()),
                         "no attempt failed; the fault must outlast the deadline")
-                .build(
-                        lasts ? failed : 0,
-                        back.map(nanos -> "goodput was back %s after the stall".formatted(seconds(nanos)))
-                                .orElse("a stall of %s became an outage that had not ended %s later"
-                                        .formatted(seconds(over - fault.get().fromNanos()), seconds(end - over))));
+                .anomaly(ANOMALY, lasts ? failed : 0)
+                .build(back.map(nanos -> "goodput was back %s after the stall".formatted(seconds(nanos)))
+                        .orElse("a stall of %s became an outage that had not ended %s later"
+                                .formatted(seconds(over - fault.get().fromNanos()), seconds(end - over))));
     }
 
-    /** Returns the time from the end of the fault until the first request from which on ten in a row were answered. */
-    private static long recovery(List<Operation> requests, long over) {
-        List<Operation> after =
-                requests.stream().filter(request -> request.sentNanos() >= over).toList();
-        int answered = 0;
-        for (int i = 0; i < after.size(); i++) {
-            answered = after.get(i).outcome().acknowledged() ? answered + 1 : 0;
-            if (answered == 10) {
-                return after.get(i - 9).doneNanos() - over;
+    /**
+     * Returns the time from the end of the fault until the first request from which on ten in a row were answered, and the rest of the run
+     * was steady; empty if there is none.
+     */
+    private static Optional<Long> recovery(List<Operation> requests, long over, long until) {
+        List<Operation> after = requests.stream()
+                .filter(request -> request.sentNanos() >= over && request.sentNanos() < until)
+                .toList();
+        Optional<Long> earliest = Optional.empty();
+        int inARow = 0;
+        long failed = 0;
+        for (int i = after.size() - 1; i >= 0; i--) {
+            boolean answered = after.get(i).outcome().acknowledged();
+            inARow = answered ? inARow + 1 : 0;
+            failed += answered ? 0 : 1;
+            if (inARow >= 10 && new CallCount(after.size() - i, failed).steady()) {
+                earliest = Optional.of(after.get(i).doneNanos() - over);
             }
         }
-        return after.getLast().sentNanos() - over;
+        return earliest;
     }
 
     private static long wasted(VariantHistory history, List<Operation> served) {

@@ -28,9 +28,12 @@ record ShoppingCart() implements DynamoWorkload {
             _ -> new ShoppingCart());
 
     private static final String KEY = "cart";
+    private static final String ANOMALY = "wrong items";
+
     private static final Variant LAST_WINS = Variant.wrong(
             "last-write-wins",
             "last-write-wins",
+            List.of(ANOMALY),
             "cart = get()\nput(cart + item)    # the later of two carts replaces the other");
     private static final Variant OR_SET = Variant.right(
             "or-set",
@@ -54,7 +57,7 @@ record ShoppingCart() implements DynamoWorkload {
 
     @Override
     public String anomaly() {
-        return "wrong items";
+        return ANOMALY;
     }
 
     @Override
@@ -132,8 +135,8 @@ record ShoppingCart() implements DynamoWorkload {
                 .figure("added, but gone", gone.size())
                 .figure("removed, but back", back.size())
                 .undecidedIf(!DynamoWorkload.anyDuringFault(history, added), "no item was added during the fault")
+                .anomaly(ANOMALY, (long) gone.size() + back.size())
                 .build(
-                        gone.size() + back.size(),
                         gone.isEmpty() && back.isEmpty()
                                 ? "the cart had exactly the right items"
                                 : "the cart lost %s, and %s came back"

@@ -40,12 +40,15 @@ record TwoServerTransfers() implements ComparedProgram {
             List.of(),
             _ -> new TwoServerTransfers());
 
-    static final Variant TWO_PHASE = Variant.wrong("two-phase", "two-phase commit", """
+    private static final String BLOCKED = "blocked writes";
+
+    static final Variant TWO_PHASE = Variant.wrong("two-phase", "two-phase commit", List.of(BLOCKED), """
             A, B: UPDATE accounts ...; PREPARE TRANSACTION 't1'
             -- the coordinator dies
             A, B: COMMIT PREPARED 't1'
             """);
-    static final Variant MID_COMMIT = Variant.wrong("two-phase-mid-commit", "two-phase commit and a later death", """
+    static final Variant MID_COMMIT =
+            Variant.wrong("two-phase-mid-commit", "two-phase commit and a later death", List.of(BLOCKED), """
             A: COMMIT PREPARED 't1'  -- the coordinator dies before B's
             """);
     static final Variant SAGA = Variant.right("saga", "a saga", """
@@ -72,7 +75,7 @@ record TwoServerTransfers() implements ComparedProgram {
 
     @Override
     public String anomaly() {
-        return "blocked writes";
+        return BLOCKED;
     }
 
     @Override
@@ -194,8 +197,10 @@ record TwoServerTransfers() implements ComparedProgram {
                         history.acknowledged("refund").size()
                                 + history.acknowledged("rollback-prepared").size())
                 .undecidedIf(probes.isEmpty(), "no write was tried while the coordinator was dead")
+                .anomaly(BLOCKED, blocked.size())
+                .anomaly("rows that stayed blocked after recovery", staysBlocked ? 1 : 0)
+                .anomaly("sums that stayed wrong after recovery", staysWrong ? 1 : 0)
                 .build(
-                        blocked.size() + (staysBlocked ? 1L : 0) + (staysWrong ? 1 : 0),
                         staysWrong
                                 ? "the sum was still off by %s after recovery".formatted(sum.get())
                                 : staysBlocked ? "a row was still blocked after recovery" : summary);

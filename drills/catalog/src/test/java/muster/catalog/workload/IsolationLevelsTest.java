@@ -80,4 +80,20 @@ class IsolationLevelsTest {
                         .undecided())
                 .isNotNull();
     }
+
+    @Test
+    void lostUpdate_isNoAnomalyThatRepeatableReadMayShow() {
+        assertThat(twoIncrements(IsolationLevels.REPEATABLE_READ, 1_010, ok(""), 1)
+                        .verdicts()
+                        .getFirst())
+                .isEqualTo("broken");
+        assertThat(bothLeave(IsolationLevels.REPEATABLE_READ, ok("")).judge().forbidden())
+                .isEmpty();
+    }
+
+    @Test
+    void readCommitted_mustShowBothAnomalies() {
+        assertThat(bothLeave(IsolationLevels.READ_COMMITTED, ok("")).judge().missing())
+                .containsExactly("lost updates");
+    }
 }

@@ -65,4 +65,12 @@ class TwoServerTransfersTest {
 
         assertThat(calls.verdicts().getLast()).isEqualTo("undecided");
     }
+
+    @Test
+    void sumThatTwoPhaseCommitLeavesWrong_isBroken() {
+        assertThat(death(TwoServerTransfers.TWO_PHASE, BLOCKED, 0, -1)
+                        .verdicts()
+                        .getFirst())
+                .isEqualTo("broken");
+    }
 }

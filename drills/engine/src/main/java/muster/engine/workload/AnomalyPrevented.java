@@ -26,17 +26,7 @@ record AnomalyPrevented(ComparedProgram program) implements WorkloadCheck {
         List<VariantResult> failed =
                 right.stream().filter(result -> result.anomalies() > 0).toList();
         if (!failed.isEmpty()) {
-            List<String> witness = failed.getFirst().instance().stream()
-                    .map(call -> "call %d: %s %s".formatted(call.op(), call.actor(), call.text()))
-                    .toList();
-            return new Verdict.Broken(
-                    measured,
-                    VariantComparison.sentences(failed),
-                    witness,
-                    failed.getFirst().instance().stream()
-                            .map(call -> call.op())
-                            .distinct()
-                            .toList());
+            return failed.getFirst().broken(measured, VariantComparison.sentences(failed));
         }
         List<VariantResult> open =
                 right.stream().filter(result -> result.undecided() != null).toList();

@@ -1,11 +1,15 @@
 package muster.engine.workload;
 
 import java.util.List;
+import java.util.Optional;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.history.Evidence;
 
-/** Each wrong variant showed the anomaly. It is never broken: if a mistake did no harm in one run, that run shows nothing. */
+/**
+ * Each wrong variant showed the anomalies that it names, and no other. One that is missing leaves it undecided: if a mistake did no harm in
+ * one run, that run shows nothing.
+ */
 record AnomalyShown(ComparedProgram program) implements WorkloadCheck {
 
     @Override
@@ -15,17 +19,26 @@ record AnomalyShown(ComparedProgram program) implements WorkloadCheck {
 
     @Override
     public String allows() {
-        return "%s in each wrong variant".formatted(program.anomaly());
+        return "in each wrong variant the %s that it names, and no other anomaly".formatted(program.anomaly());
     }
 
     @Override
     public Verdict evaluate(Evidence evidence) {
         List<VariantResult> wrong = VariantComparison.of(program, evidence).wrong();
-        List<VariantResult> without =
-                wrong.stream().filter(result -> result.anomalies() == 0).toList();
         String measured = VariantComparison.counts(wrong);
+        Optional<VariantResult> worse =
+                wrong.stream().filter(result -> !result.forbidden().isEmpty()).findFirst();
+        if (worse.isPresent()) {
+            return worse.get().broken(measured, VariantComparison.beyondMistake(worse.get()));
+        }
+        List<VariantResult> without =
+                wrong.stream().filter(result -> !result.missing().isEmpty()).toList();
         return without.isEmpty()
                 ? new Verdict.Holds(measured, VariantComparison.sentences(wrong))
-                : new Verdict.Undecided(measured, "The anomaly was not shown. " + VariantComparison.sentences(without));
+                : new Verdict.Undecided(
+                        measured,
+                        "The anomaly was not shown: no %s. %s"
+                                .formatted(
+                                        without.getFirst().missing().getFirst(), VariantComparison.sentences(without)));
     }
 }

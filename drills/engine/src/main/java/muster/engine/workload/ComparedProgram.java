@@ -6,8 +6,8 @@ import muster.engine.check.WorkloadCheck;
 import muster.engine.history.Evidence;
 
 /**
- * A client program with wrong and right variants. A run holds if each wrong variant shows the anomaly and no right one does. If the anomaly
- * did not appear, the run is undecided.
+ * A client program with wrong and right variants. A run holds if each wrong variant shows exactly the anomalies that it names, and no
+ * right one shows any. If one did not appear, the run is undecided.
  */
 public interface ComparedProgram extends ClientProgram {
 

@@ -46,9 +46,13 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
                 .toList();
     }
 
-    /** Returns the result to show first: a right variant that failed, or else the first wrong one with the anomaly. */
+    /** Returns the result to show first: one with an anomaly that it may not show, or else the first with any. */
     public VariantResult leading() {
-        return Stream.concat(right().stream(), wrong().stream())
+        return Stream.of(
+                        right().stream(),
+                        wrong().stream().filter(result -> !result.forbidden().isEmpty()),
+                        wrong().stream())
+                .flatMap(some -> some)
                 .filter(result -> result.anomalies() > 0)
                 .findFirst()
                 .orElse(results.getFirst());
@@ -66,9 +70,18 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
         if (!leading.wrong()) {
             return "The cure failed: %s.".formatted(leading.clause());
         }
+        if (!leading.forbidden().isEmpty()) {
+            return beyondMistake(leading);
+        }
         return "With %s, %s; %s."
                 .formatted(
                         leading.title(), leading.summary(), right().getFirst().clause());
+    }
+
+    /** Says which anomalies a wrong variant showed that its mistake cannot cause. */
+    static String beyondMistake(VariantResult result) {
+        return "With %s, there were %s, which that mistake does not explain."
+                .formatted(result.title(), String.join(" and ", result.forbidden()));
     }
 
     /** Returns the count of each of some variants: {@code retry 4, no-retry 2}. */

@@ -3,9 +3,12 @@ package muster.engine.workload;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import muster.engine.check.Quantities;
+import muster.engine.check.Verdict;
 import muster.engine.command.ForeignText;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param title what it uses, to follow "with"
  * @param wrong true if it makes the mistake
  * @param code the lines in which it differs from the others
- * @param anomalies how often it showed the anomaly
+ * @param anomalies how often it showed any anomaly
+ * @param named the count of each anomaly that it showed or had to show; empty in a report that names none
  * @param undecided why a count of 0 proves nothing, as a phrase: a final read is missing, or the fault did not reach it; null if it does
  * @param summary what happened, as a clause: {@code 7 acknowledged updates were lost}
  * @param figures its column of the table; all variants have the same names in the same order
@@ -32,6 +36,7 @@ public record VariantResult(
         boolean wrong,
         String code,
         long anomalies,
+        @Nullable List<AnomalyCount> named,
         @Nullable String undecided,
         String summary,
         List<Reading> figures,
@@ -40,10 +45,19 @@ public record VariantResult(
         List<Goodput> goodput) {
 
     public VariantResult {
+        named = named == null ? List.of() : List.copyOf(named);
         figures = List.copyOf(figures);
         instance = List.copyOf(instance);
         goodput = List.copyOf(goodput);
     }
+
+    /**
+     * How often a variant showed one anomaly.
+     *
+     * @param name in the plural: {@code lost updates}
+     * @param expected true if the variant must show it; false if it must not
+     */
+    public record AnomalyCount(String name, long count, boolean expected) {}
 
     /** One figure, with its unit. */
     public record Reading(String name, String text) {}
@@ -71,6 +85,7 @@ public record VariantResult(
     public static final class Builder {
         private final Variant variant;
         private final long zeroNanos;
+        private final Map<String, Long> counts = new LinkedHashMap<>();
         private final List<Reading> figures = new ArrayList<>();
         private final List<InstanceCall> instance = new ArrayList<>();
         private List<Goodput> goodput = List.of();
@@ -80,6 +95,16 @@ public record VariantResult(
         Builder(Variant variant, long zeroNanos) {
             this.variant = variant;
             this.zeroNanos = zeroNanos;
+            variant.anomalies().forEach(name -> counts.put(name, 0L));
+        }
+
+        /** Notes how often an anomaly appeared. Its name is the one that the variants use. */
+        @CanIgnoreReturnValue
+        public Builder anomaly(String name, long count) {
+            if (count > 0) {
+                counts.merge(name, count, Long::sum);
+            }
+            return this;
         }
 
         /** Adds a figure. */
@@ -137,7 +162,8 @@ public record VariantResult(
         }
 
         /** Returns the result. Anomalies that were seen count, whatever else is missing. */
-        public VariantResult build(long anomalies, String summary) {
+        public VariantResult build(String summary) {
+            long anomalies = counts.values().stream().mapToLong(Long::longValue).sum();
             instance.sort(Comparator.comparingLong(InstanceCall::fromNanos));
             return new VariantResult(
                     variant.name(),
@@ -145,6 +171,12 @@ public record VariantResult(
                     variant.wrong(),
                     variant.code(),
                     anomalies,
+                    counts.entrySet().stream()
+                            .map(each -> new AnomalyCount(
+                                    each.getKey(),
+                                    each.getValue(),
+                                    variant.anomalies().contains(each.getKey())))
+                            .toList(),
                     anomalies > 0 ? null : undecided,
                     summary,
                     figures,
@@ -155,8 +187,24 @@ public record VariantResult(
 
         /** Returns the result of a variant that cannot be judged. */
         public VariantResult undecided(String why) {
-            return undecidedIf(true, why).build(0, why);
+            return undecidedIf(true, why).build(why);
         }
+    }
+
+    /** Returns the anomalies that it showed and may not, with their counts: {@code lost updates (2)}. */
+    public List<String> forbidden() {
+        return Objects.requireNonNull(named).stream()
+                .filter(anomaly -> !anomaly.expected())
+                .map(anomaly -> "%s (%s)".formatted(anomaly.name(), Quantities.grouped(anomaly.count())))
+                .toList();
+    }
+
+    /** Returns the names of the anomalies that it had to show, and did not. */
+    public List<String> missing() {
+        return Objects.requireNonNull(named).stream()
+                .filter(anomaly -> anomaly.count() == 0)
+                .map(AnomalyCount::name)
+                .toList();
     }
 
     /** Returns a figure's text; a dash if this variant could not measure it. */
@@ -166,6 +214,17 @@ public record VariantResult(
                 .map(Reading::text)
                 .findFirst()
                 .orElse("-");
+    }
+
+    /** Returns a broken verdict whose witness is its instance. */
+    Verdict broken(String measured, String why) {
+        return new Verdict.Broken(
+                measured,
+                why,
+                instance.stream()
+                        .map(call -> "call %d: %s %s".formatted(call.op(), call.actor(), call.text()))
+                        .toList(),
+                instance.stream().map(InstanceCall::op).distinct().toList());
     }
 
     /** Describes what happened, as a clause that begins with "with". */

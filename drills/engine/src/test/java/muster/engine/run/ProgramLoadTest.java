@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of a client program on an in-memory store, judged by their files. */
 class ProgramLoadTest {
-    private static final Variant WRONG = Variant.wrong("careless", "no care", "harm()");
+    private static final Variant WRONG = Variant.wrong("careless", "no care", List.of("harm"), "harm()");
     private static final Variant RIGHT = Variant.right("careful", "care", "check()");
 
     @TempDir
@@ -97,7 +97,8 @@ class ProgramLoadTest {
         public VariantResult judge(VariantHistory history) {
             return history.result()
                     .undecidedIf(history.acknowledged("whole").isEmpty(), "it did not end")
-                    .build(history.of("harm").size(), history.of("harm").size() + " did harm");
+                    .anomaly("harm", history.of("harm").size())
+                    .build(history.of("harm").size() + " did harm");
         }
     }
 

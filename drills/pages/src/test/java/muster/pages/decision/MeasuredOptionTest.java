@@ -66,6 +66,7 @@ class MeasuredOptionTest {
                 anomalies > 0,
                 "",
                 anomalies,
+                List.of(),
                 undecided,
                 anomalies + " were lost",
                 List.of(),
