@@ -1,8 +1,8 @@
 #!/bin/sh
 # Counts how often the drills on nodes pass Muster's reference nodes, and catch and name the bugs of PlantedBugs.java. With Go, also checks the
-# starters. Run it after ./verify, which compiles the test programs. A round of all cases takes about a quarter of an hour.
+# starters. Run it after ./verify, which compiles the test programs. A round of all cases takes about 25 minutes.
 #
-#   cli/bench/planted-bugs.sh [ROUNDS [CASE...]]      a case is a drill, "ring", a bug below, or "starters"; default: 20 rounds of all
+#   cli/bench/planted-bugs.sh [ROUNDS [CASE...]]      a case is a drill, "ring", a bug below, "starters", or "planted" for both; default: 20 rounds of all
 #
 # Exits with 1 unless each reference passed every round, and each bug was named in 19 of 20. The output and the folder of each other run stay
 # in cli/target/planted-bugs. Each call has its own lab, so that several can run at once.
@@ -72,8 +72,11 @@ starters() {
     fi
 }
 
-[ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring \
-    votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks starters
+planted='votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks
+    stale-counter no-cas right-counter fades gives-up dies floods starters'
+[ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring planted
+# shellcheck disable=SC2046 # the cases are words
+case " $* " in *' planted '*) set -- $(for each; do if [ "$each" = planted ]; then echo "$planted"; else basename "$each"; fi; done) ;; esac
 "$tree/muster" lab up --etcd 0 --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }
 for each; do
     each=$(basename "$each" .yaml)
@@ -87,6 +90,13 @@ for each; do
         never-resends) bug 'does not resend' run node-broadcast ;;
         mod-n) bug 'hash mod N' node ring ;;
         ignores-clocks) bug 'the clocks that it receives' run node-clock ;;
+        stale-counter) bug 'an old value of the key' run node-counter ;;
+        no-cas) bug 'overwrote each other' run node-counter ;;
+        fades) bug 'did not recover' run node-kv ;;
+        gives-up) bug 'nobody stood again' run node-election ;;
+        dies) bug 'no handler for topology' run node-broadcast ;;
+        floods) bug 'flood each other' run node-election ;;
+        right-counter) count "$each" "$rounds" 0 holds run node-counter --program "$bugs $each" ;;
         starters) starters ;;
         ring) count ring "$rounds" 0 holds node ring ;;
         *) count "$each" "$rounds" 0 holds run "$each" ;;

@@ -48,10 +48,15 @@ drill() {
     [ "$code" != 4 ] || muster heal
 }
 
-# program_drill NAME: runs a drill on Muster's reference nodes. A slow machine may leave it undecided, and excuses nothing else.
+# program_drill NAME: runs a drill on Muster's reference nodes. One that is undecided is repeated later, without the lab's servers beside it.
+undecided=''
 program_drill() {
     muster run "$1"
-    check "the reference nodes pass the drill $1" all '[ "$code" = 0 ] || [ "$code" = 2 ]'
+    if [ "$code" = 2 ]; then
+        undecided="$undecided $1"
+    else
+        check "the reference nodes pass the drill $1" ended 0
+    fi
     [ "$code" != 4 ] || muster heal
 }
 
@@ -90,6 +95,13 @@ if [ "$failed" = 0 ]; then
     done
     check "the $kind is healthy after its drills" within 180 succeeds status ${on_site:+"$on_site"}
 fi
+
+[ -z "$undecided" ] || muster lab down
+for each in $undecided; do
+    echo "$each was undecided, and is repeated alone"
+    muster run "$each"
+    check "the reference nodes pass the drill $each alone" ended 0
+done
 
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -6,7 +6,7 @@ stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
 build|quick|5||compile with Error Prone and NullAway; format
 unit|quick|7||Java tests without servers
 contracts|quick|2|contract|contracts of stores and sites on real servers
-smoke|quick|1||for each store a short drill and kill -9; Ctrl-C
+smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
 launcher|quick|1||the launcher, and verify itself
 servers|full|15|servers|Java tests on real servers
 hosts|full|6|hosts|runbooks on Debian hosts under systemd
@@ -17,6 +17,7 @@ drills|full|14||sample drills at full length, tour, exam, practice
 dashboards|full|1|drills|every panel on the metrics of the sample drills
 commands|full|3||commands on a lab that changes
 recovery|full|8||kill -9 at every step, signals, two runs at once
+programs|full|12||each bug planted in a program of nodes is named
 cluster|cluster|20|cluster|tests on a K3s cluster
 installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup
 lab-k3s|cluster|2||a lab with one K3s server

@@ -1,8 +1,8 @@
 #!/bin/sh
 # "all" evaluates the checks in single quotes.
 # shellcheck disable=SC2016
-# Runs one short drill and one kill -9 for each store, and one Ctrl-C, on a real lab: smoke.sh TREE, where TREE is a built copy. Prints the failed
-# checks, then "launcher: N passed, N failed". No check depends on exact times.
+# Runs one short drill and one kill -9 for each store, one Ctrl-C, and one drill on nodes, on a real lab: smoke.sh TREE, where TREE is a built copy.
+# Prints the failed checks, then "launcher: N passed, N failed". No check depends on exact times.
 set -u
 tree=$1
 here=$(cd -- "${0%/*}" && pwd) || exit 1
@@ -81,6 +81,25 @@ check "and no fault is open" ended 0
 
 muster lab down
 check "the lab goes down, and no process of it is left" all 'ended 0' '! pgrep -f "$MUSTER_STATE_HOME/lab" >/dev/null'
+
+cat >"$scratch/short-broadcast.yaml" <<END
+title: A node is cut off
+believes: Every message reaches it afterwards.
+teaches: [gossip]
+store: nodes
+workload: {kind: broadcast, clients: 3, rate: 20/s, deadline: 1s}
+timeline:
+  - steady: 1s
+  - inject: {fault: {cut: {from: rest}}, target: minority, for: 3s}
+  - steady: 2s
+decision: own-program
+runbook: gossip-diverges
+END
+muster run "$scratch/short-broadcast.yaml" --nodes 3
+check "the reference nodes resend what a cut has lost" all 'printed "^  nothing-lost  *holds"' 'printed "^  fault-effective  *holds"' \
+    'ended "$(exit_for "$MUSTER_STATE_HOME/runs/short-broadcast/latest/report.json")"'
+muster run "$scratch/short-broadcast.yaml" --nodes 3 --program "sh -c 'echo the reason >&2; exit 7'"
+check "a program that ends at once is told why" all 'ended 3' 'on_stderr "exit code 7"' 'on_stderr "the reason"'
 
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -143,6 +143,11 @@ stage_drills() {
     unset MUSTER_KEEP_METRICS
 }
 
+stage_programs() {
+    command -v go >/dev/null || echo "the starters of muster node new: Go is not installed" >>"$untested"
+    count "each planted bug is caught and named" sh "$home/cli/bench/planted-bugs.sh" 1 planted
+}
+
 stage_catalog() {
     as_user catalog.sh lab "$untested"
     if [ "$with_cluster" = no ]; then

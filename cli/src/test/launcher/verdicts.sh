@@ -22,7 +22,7 @@ sound() {
         function wrong() { print "    " $0; bad = 1 }
         $1 ~ /^(lost-writes|losses-salvaged|restored-to-snapshot)$/ { accounted = 1 }
         $1 ~ /^((secondary-)?lost-writes|losses-salvaged|restored-to-snapshot|fault-effective)$/ && $2 != "holds" { wrong() }
-        $1 ~ /^(linearizable|bank|elements-stay)$/ && $2 == "broken" { wrong() }
+        $1 ~ /^(linearizable|bank|elements-stay|service-returns)$/ && $2 == "broken" { wrong() }
         $1 == "fault-effective" { effective = 1 }
         # A workload with variants has its own fault. "?" marks a variant that the machine was too slow to judge.
         $1 == "anomaly-shown" && $2 != "holds" && $0 !~ /\?/ { wrong() }

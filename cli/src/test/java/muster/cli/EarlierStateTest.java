@@ -35,7 +35,8 @@ class EarlierStateTest {
         Findings then = findings(run);
         Typed typed = Typed.muster(state, Map.of(), "report", run);
         assertThat(typed.exit()).as(typed.err()).isEqualTo(then.exit());
-        assertThat(verdicts(findings(run))).isEqualTo(verdicts(then));
+        assertThat(verdicts(findings(run)).stream().filter(verdict -> !verdict.startsWith("service-returns holds")))
+                .containsExactlyElementsOf(verdicts(then));
         assertThat(findings(run).writeCounts()).isEqualTo(then.writeCounts());
     }
 

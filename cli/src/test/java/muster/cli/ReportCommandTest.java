@@ -27,8 +27,9 @@ class ReportCommandTest {
         assertThat(lines.get(last)).matches("  report +.*/report\\.html");
         assertThat(lines.get(last - 1))
                 .isEqualTo("For 1.29 s nothing could be written; every acknowledged write survived.");
-        assertThat(lines.subList(last - 6, last - 2))
+        assertThat(lines.subList(last - 7, last - 2))
                 .extracting(line -> line.strip().split(" ", 2)[0])
-                .containsExactly("lost-writes", "linearizable", "fault-effective", "redundancy-returns");
+                .containsExactly(
+                        "lost-writes", "linearizable", "fault-effective", "redundancy-returns", "service-returns");
     }
 }

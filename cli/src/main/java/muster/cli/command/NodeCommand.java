@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import muster.cli.context.CliError;
+import muster.cli.flags.EnvironmentFlag;
 import muster.cli.flags.OutputFlags;
-import muster.cli.flags.ProgramFlags;
 import muster.cli.screen.NodeScreen;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
@@ -105,11 +105,14 @@ public final class NodeCommand extends MusterCommand {
         private int failing = 1;
 
         @Mixin
+        private EnvironmentFlag environment = new EnvironmentFlag();
+
+        @Mixin
         private OutputFlags format = new OutputFlags();
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            RingResult result = new RingTrial(nodes, failing).run(ProgramFlags.resolve(context(), program, "ring"));
+            RingResult result = new RingTrial(nodes, failing).run(environment.program(context(), program, "ring"));
             Path page = StoredRings.save(state(), result);
             format.print(
                     terminal(),

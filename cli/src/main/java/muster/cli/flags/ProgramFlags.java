@@ -1,6 +1,5 @@
 package muster.cli.flags;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import muster.engine.error.UserException;
 import muster.nodes.NodeDriver;
 import muster.nodes.program.NodeProgram;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags that name the user's own program for a drill on nodes. */
@@ -29,6 +29,9 @@ public final class ProgramFlags {
             description = "Type of message that only a leader sends (default: append_entries, heartbeat).")
     private List<String> leaderTypes = new ArrayList<>();
 
+    @Mixin
+    private EnvironmentFlag environment = new EnvironmentFlag();
+
     /** True if the user named a program. */
     public boolean given() {
         return program != null;
@@ -41,23 +44,13 @@ public final class ProgramFlags {
      */
     public Optional<StoreDriver> choose(CliContext context, Drill drill) {
         if (drill.onProgram()) {
-            NodeProgram chosen =
-                    resolve(context, program, drill.program().orElseThrow().kind());
+            NodeProgram chosen = environment.program(
+                    context, program, drill.program().orElseThrow().kind());
             return Optional.of(new NodeDriver(() -> chosen, leaderTypes));
         }
-        if (program != null || !leaderTypes.isEmpty()) {
+        if (program != null || !leaderTypes.isEmpty() || environment.given()) {
             throw UserException.usage(CliError.DRILL_WITHOUT_PROGRAM.with(drill.name()), "muster drills --store nodes");
         }
         return Optional.empty();
-    }
-
-    /** Returns the typed program, or else Muster's own for a workload. */
-    public static NodeProgram resolve(CliContext context, @Nullable String typed, String workload) {
-        return typed == null
-                ? NodeProgram.reference(workload)
-                : NodeProgram.of(
-                        typed,
-                        Path.of("").toAbsolutePath(),
-                        context.environment().getOrDefault("PATH", ""));
     }
 }

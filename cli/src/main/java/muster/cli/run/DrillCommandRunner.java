@@ -47,6 +47,9 @@ public final class DrillCommandRunner {
 
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
+    /** The report on more evidence than this takes seconds. */
+    private static final long SLOW_REPORT_BYTES = 10_000_000;
+
     private final CliContext context;
     private final boolean json;
     private final boolean allowsUnsteady;
@@ -166,8 +169,18 @@ public final class DrillCommandRunner {
 
     private Findings report(Drill drill, RunFolder folder) {
         try {
+            long bytes = folder.messages().toFile().length()
+                    + folder.history().toFile().length();
+            Consumer<String> progress = doing -> {
+                if (bytes > SLOW_REPORT_BYTES) {
+                    context.terminal().err().println(DrillProgress.working("report", doing));
+                }
+            };
+            progress.accept("reading %d MB of calls and messages".formatted(bytes / 1_000_000));
             Evidence evidence = folder.evidence();
+            progress.accept("checking");
             Report report = RunFiles.report(context, drill, evidence);
+            progress.accept("writing the pages");
             RunFiles.write(report, folder);
             return report.findings();
         } catch (IOException e) {

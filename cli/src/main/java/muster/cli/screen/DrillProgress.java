@@ -134,7 +134,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             done(
                     open.name(),
                     atNanos - open.atNanos(),
-                    step.text().equals("0 calls, 0 failed") ? "no clients" : step.text());
+                    step.text().equals("0 calls, 0 failed") ? "no calls" : step.text());
         }
     }
 
@@ -172,6 +172,11 @@ public final class DrillProgress implements Consumer<JournalEntry> {
     /** Shows the innermost step in progress on the live line again. */
     private void resume() {
         line.set(began.isEmpty() ? null : live(List.copyOf(began.values()).getLast()));
+    }
+
+    /** Returns the line for work that has begun, and takes a while. */
+    public static String working(String what, String text) {
+        return row("…", what, null, text);
     }
 
     private static String row(String mark, String what, @Nullable Long nanos, String text) {

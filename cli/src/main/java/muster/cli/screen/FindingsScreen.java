@@ -9,6 +9,9 @@ public final class FindingsScreen {
 
     private static final int COLUMN = 17;
 
+    /** A witness of up to this many lines is not cut: the last line of a program's stderr is the reason for its end. */
+    private static final int WHOLE_WITNESS = 8;
+
     private final Style style;
 
     /** @param style the style of the text */
@@ -95,7 +98,12 @@ public final class FindingsScreen {
         screen.append(line.replaceFirst(word, style.verdict(checked.verdict()))).append('\n');
         if (!checked.verdict().equals("holds")) {
             add(screen, "", checked.why());
-            checked.witness().stream().limit(4).forEach(witness -> add(screen, "", witness));
+            List<String> witness = checked.witness();
+            int shown = witness.size() <= WHOLE_WITNESS ? witness.size() : WHOLE_WITNESS / 2;
+            witness.subList(0, shown).forEach(each -> add(screen, "", each));
+            if (shown < witness.size()) {
+                add(screen, "", "(%d more lines in the report)".formatted(witness.size() - shown));
+            }
         }
         return screen.toString();
     }

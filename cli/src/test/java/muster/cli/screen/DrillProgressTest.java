@@ -35,7 +35,7 @@ class DrillProgressTest {
 
     @Test
     void failedCalls_haveNoTickEvenIfTheyAreFewOrExpected() {
-        assertThat(printed(new Event.StepEnded("1", "500 writes, 480 reads, 3 failed", null, 3L)))
+        assertThat(printed(new Event.StepEnded("1", "500 writes, 480 reads, 3 failed", null, 3L, null)))
                 .contains("! steady")
                 .doesNotContain("✓");
     }

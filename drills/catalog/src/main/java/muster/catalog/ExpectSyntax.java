@@ -29,6 +29,7 @@ import muster.engine.check.LostWrites;
 import muster.engine.check.RedundancyReturns;
 import muster.engine.check.RestoredToSnapshot;
 import muster.engine.check.SecondaryLostWrites;
+import muster.engine.check.ServiceReturns;
 import muster.engine.check.SessionGuarantees;
 import muster.engine.check.StaleLocalReads;
 import muster.engine.check.StalenessBound;
@@ -156,6 +157,8 @@ final class ExpectSyntax {
                     "fault-effective is checked in every run that injects: remove the line",
                     new RedundancyReturns().id(),
                     "redundancy-returns is checked in every run that awaits it: remove the line",
+                    ServiceReturns.ID,
+                    "service-returns is checked in every run that ends with a steady step: remove the line",
                     new SecondaryLostWrites().id(),
                     "secondary-lost-writes is checked in every run that observes another store: remove the line"),
             Optional.empty());
@@ -213,7 +216,7 @@ final class ExpectSyntax {
                         workload.kind() == Workload.Kind.BANK && writes,
                         check,
                         "it needs a workload of kind bank that transfers");
-            case FaultEffective _, WorkloadCheck _ -> Optional.empty();
+            case FaultEffective _, ServiceReturns _, WorkloadCheck _ -> Optional.empty();
             case RedundancyReturns returns -> Optional.empty();
             case SecondaryLostWrites secondary -> Optional.empty();
         };
@@ -237,6 +240,7 @@ final class ExpectSyntax {
                     FaultEffective _,
                     WorkloadCheck _,
                     RedundancyReturns _,
+                    ServiceReturns _,
                     SecondaryLostWrites _ -> false;
         };
     }

@@ -90,7 +90,11 @@ class DrillSchemaTest {
         assertThat(checks.stream().filter(DrillSchemaTest::isWord))
                 .as("a check is a word of the format, or judged without being asked for")
                 .containsExactlyInAnyOrderElementsOf(checks.stream()
-                        .filter(check -> !Set.of("fault-effective", "redundancy-returns", "secondary-lost-writes")
+                        .filter(check -> !Set.of(
+                                        "fault-effective",
+                                        "redundancy-returns",
+                                        "service-returns",
+                                        "secondary-lost-writes")
                                 .contains(check))
                         .toList());
     }

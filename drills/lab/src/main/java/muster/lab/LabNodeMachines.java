@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import muster.engine.cluster.ProgramHosts;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
@@ -45,9 +46,11 @@ final class LabNodeMachines implements ProgramHosts {
     }
 
     @Override
-    public void start(String relay, String command, List<Path> files) throws IOException, InterruptedException {
+    public void start(String relay, String command, Map<String, String> environment, List<Path> files)
+            throws IOException, InterruptedException {
         onEach("reset");
         StringBuilder settings = new StringBuilder("socket\0%s\0command\0%s\0".formatted(socket(), command));
+        environment.forEach((name, value) -> settings.append("env:%s\0%s\0".formatted(name, value)));
         if (!facts.userNamespace()) {
             settings.append("user\0%s\0sandbox\0%s\0".formatted(USER, sandbox(files)));
         }

@@ -15,6 +15,8 @@ final class NodeEventLog implements Closeable {
     /** A report holds all of them in memory. */
     static final int MESSAGE_LIMIT = 400_000;
 
+    private final int limit;
+
     private final List<NodeEvent> early = new ArrayList<>();
     private @Nullable ChecksummedLog file;
     private @Nullable IOException failure;
@@ -22,14 +24,23 @@ final class NodeEventLog implements Closeable {
     private int messages;
     private boolean closed;
 
+    /** @param limit the most sends and arrivals that it keeps */
+    NodeEventLog(int limit) {
+        this.limit = limit;
+    }
+
+    /** True if a message was not kept. */
+    synchronized boolean truncated() {
+        return messages > limit;
+    }
+
     /** @param event with the times of {@link System#nanoTime()} */
     synchronized void add(NodeEvent event) {
         boolean message = !(event instanceof NodeEvent.Started || event instanceof NodeEvent.Failed);
-        if (closed || (message && messages > MESSAGE_LIMIT)) {
+        if (closed || (message && truncated())) {
             return;
         }
-        NodeEvent kept =
-                message && ++messages > MESSAGE_LIMIT ? new NodeEvent.Truncated(event.node(), event.atNanos()) : event;
+        NodeEvent kept = message && ++messages > limit ? new NodeEvent.Truncated(event.node(), event.atNanos()) : event;
         if (file == null) {
             early.add(kept);
         } else {
@@ -65,6 +76,8 @@ final class NodeEventLog implements Closeable {
             case NodeEvent.Announced announced -> new NodeEvent.Announced(event.node(), at, announced.term());
             case NodeEvent.Failed failed ->
                 new NodeEvent.Failed(event.node(), at, failed.what(), failed.advice(), failed.log());
+            case NodeEvent.Served served ->
+                new NodeEvent.Served(event.node(), at, served.service(), served.key(), served.hazard());
             case NodeEvent.Truncated _ -> new NodeEvent.Truncated(event.node(), at);
         };
         try {

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import muster.engine.history.NodeEvent;
@@ -32,6 +33,7 @@ final class NodeHub implements AutoCloseable {
     private static final Pattern ANNOUNCEMENT = Pattern.compile("muster: leader term=(\\d{1,18})\\b");
     private static final Pattern CLIENT = Pattern.compile("c\\d+");
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration END_LIMIT = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(10);
 
     /** A mistake with the program's last lines on standard error. */
@@ -41,7 +43,7 @@ final class NodeHub implements AutoCloseable {
     private final MessageMeanings meanings;
     private final NodeEventLog events;
     private final NodeRoles roles;
-    private final NodeServices services = new NodeServices(new Random());
+    private final NodeServices services = new NodeServices(new Random(), this::note);
     private final ServerSocketChannel server;
     private final Set<RelayLink> links = ConcurrentHashMap.newKeySet();
     private final Map<String, RelayLink> ready = new ConcurrentHashMap<>();
@@ -117,7 +119,7 @@ final class NodeHub implements AutoCloseable {
             }
         } catch (IOException _) {
             // The hub was closed. Otherwise the nodes that cannot connect show as dead.
-            links.forEach(RelayLink::close);
+            links.forEach(RelayLink::end);
         }
     }
 
@@ -140,9 +142,15 @@ final class NodeHub implements AutoCloseable {
         events.add(event);
     }
 
+    /** Returns when no process of the program is left, unless a relay is suspended. */
     @Override
     public void close() throws IOException {
         server.close();
+        links.forEach(RelayLink::end);
+        long giveUp = System.nanoTime() + END_LIMIT.toNanos();
+        while (!links.isEmpty() && System.nanoTime() < giveUp) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
         links.forEach(RelayLink::close);
     }
 
@@ -223,7 +231,7 @@ final class NodeHub implements AutoCloseable {
                 NodeEvent.Sent sent = meanings.read(node, line.atNanos(), message);
                 note(sent);
                 if (!names.contains(to)) {
-                    link.deliver(services.answer(node, message));
+                    link.deliver(services.answer(node, line.atNanos(), message));
                 } else if (asksAgain) {
                     voteRequests.add(sent, line.text());
                 }

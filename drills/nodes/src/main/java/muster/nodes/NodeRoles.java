@@ -38,7 +38,7 @@ final class NodeRoles {
                     known.sends = true;
                 }
             }
-            case NodeEvent.Failed _, NodeEvent.Truncated _ -> {}
+            case NodeEvent.Failed _, NodeEvent.Served _, NodeEvent.Truncated _ -> {}
         }
     }
 

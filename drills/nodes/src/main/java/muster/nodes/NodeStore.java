@@ -38,7 +38,7 @@ public final class NodeStore implements ProgramStore {
     private final ProgramHosts hosts;
     private final NodeProgram program;
     private final MessageMeanings meanings;
-    private final NodeEventLog events = new NodeEventLog();
+    private final NodeEventLog events = new NodeEventLog(NodeEventLog.MESSAGE_LIMIT);
     private final NodeRoles roles = new NodeRoles();
     private volatile @Nullable NodeHub hub;
 
@@ -73,7 +73,11 @@ public final class NodeStore implements ProgramStore {
             NodeHub opened = new NodeHub(
                     hosts.socket(), hosts.members().stream().map(Member::name).toList(), meanings, events, roles);
             hub = opened;
-            hosts.start(new String(relay.readAllBytes(), StandardCharsets.UTF_8), program.command(), program.files());
+            hosts.start(
+                    NodeProgram.reaper() + new String(relay.readAllBytes(), StandardCharsets.UTF_8),
+                    program.command(),
+                    program.environment(),
+                    program.files());
             opened.awaitStart(START_LIMIT);
             Optional<NodeHub.Failure> failure = opened.failure();
             if (failure.isPresent()) {
@@ -108,6 +112,11 @@ public final class NodeStore implements ProgramStore {
     @Override
     public boolean failed() {
         return Optional.ofNullable(hub).flatMap(NodeHub::failure).isPresent();
+    }
+
+    @Override
+    public boolean flooded() {
+        return events.truncated();
     }
 
     @Override

@@ -131,6 +131,15 @@ final class RelayLink {
         }
     }
 
+    /** Asks the relay to end with all processes of its program. {@link #read} returns null once they are gone. */
+    void end() {
+        try {
+            channel.shutdownOutput();
+        } catch (IOException _) {
+            close();
+        }
+    }
+
     /** Ends the connection, at which the relay kills its process group. */
     void close() {
         List<CompletableFuture<Boolean>> open;

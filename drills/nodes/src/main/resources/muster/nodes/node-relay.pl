@@ -1,6 +1,7 @@
 #!/usr/bin/perl
 # Runs the user's program as one node, and turns its standard input and output into UDP packets, so that a packet filter loses its messages.
-# The relay and the program are one process group, and each ends with the other. Needs perl-base alone.
+# The relay and the program are one process group, and each ends with the other. The relay's parent then ends whatever the program has left, and
+# only then closes the socket to Muster. Needs perl-base alone, and the functions of node-reaper.pl.
 #
 #   perl node-relay.pl --relay-of=NAME LAB      reads LAB/node-settings; returns when the relay runs, or if no drill waits for it
 #
@@ -27,7 +28,7 @@ my $machine = (POSIX::uname())[4];
 my $clock_gettime = { x86_64 => 228, aarch64 => 113 }->{$machine} // die "the number of clock_gettime on $machine is not known\n";
 
 open my $file, '<', "$lab/node-settings" or die "node-settings: $!\n";
-my %settings = split /\0/, do { local $/; <$file> };
+my %settings = do { local $/; <$file> } =~ /([^\0]*)\0/g;
 my %peers = map { my ($host, $port) = split /:/, $settings{$_}; $_ => pack_sockaddr_in($port, inet_aton($host)) } grep { /^n\d+$/ } keys %settings;
 
 socket my $muster, AF_UNIX, SOCK_STREAM, 0 or die "socket: $!\n";
@@ -37,10 +38,18 @@ socket my $network, AF_INET, SOCK_DGRAM, 0 or die "socket: $!\n";
 setsockopt $network, SOL_SOCKET, $_, 4 << 20 for SO_RCVBUF, SO_RCVBUFFORCE;
 
 pipe my $detached, my $detaching or die "pipe: $!\n";
-defined(my $relay = fork) or die "fork: $!\n";
-if ($relay) {
+defined(my $reaper = fork) or die "fork: $!\n";
+if ($reaper) {
     close $detaching;
     sysread $detached, my $nothing, 1;
+    exit 0;
+}
+POSIX::setsid();
+adopt_orphans();
+defined(my $relay = fork) or die "fork: $!\n";
+if ($relay) {
+    close $_ for $detaching, $network;
+    reap_after($relay);
     exit 0;
 }
 POSIX::setsid();
@@ -84,14 +93,17 @@ pipe my $errors, my $its_errors or die "pipe: $!\n";
 defined(my $program = fork) or die "fork: $!\n";
 if (!$program) {
     my @identity;
+    my %environment = map { substr($_, length 'env:') => $settings{$_} } grep { /^env:/ } keys %settings;
+    my ($shell, $nsenter) = map { my $wanted = $_; (grep { -x } map { "$_/$wanted" } split /:/, $ENV{PATH})[0] // $wanted } qw(sh nsenter);
     if (my $user = $settings{user}) {
         # Without this, the program could not open /dev/stderr.
         chown $user, $user, $its_input, $its_output, $its_errors;
-        @identity = ('nsenter', "--mount=/proc/$settings{sandbox}/ns/mnt", "--setuid=$user", "--setgid=$user", '--');
-        $ENV{HOME} = "$home/disk";
+        @identity = ($nsenter, "--mount=/proc/$settings{sandbox}/ns/mnt", "--setuid=$user", "--setgid=$user", '--');
+        $environment{HOME} = "$home/disk";
     }
+    %ENV = %environment;
     open STDIN, '<&', $its_input and open STDOUT, '>&', $its_output and open STDERR, '>&', $its_errors or die "dup: $!\n";
-    exec @identity, 'sh', '-c', qq(cd "\$0" || exit\n$settings{command}), "$home/disk" or die "sh: $!\n";
+    exec @identity, $shell, '-c', qq(cd "\$0" || exit\n$settings{command}), "$home/disk" or die "sh: $!\n";
 }
 close $_ for $its_input, $its_output, $its_errors;
 fcntl $_, F_SETFL, O_NONBLOCK for $input, $output, $errors;

@@ -99,15 +99,16 @@ class NodeProtocolTest {
 
     @Test
     void sequentialService_isStaleForOthersButNeverGoesBack() {
-        NodeServices services = new NodeServices(new Random(1));
+        NodeServices services = new NodeServices(new Random(1), _ -> {});
         List<Long> reads = new ArrayList<>();
         for (int value = 1; value <= 100; value++) {
-            var _ = services.answer("n0", message("seq-kv", "{'type':'write','key':'k','value':%d}".formatted(value)));
-            assertThat(services.answer("n0", message("seq-kv", "{'type':'read','key':'k'}"))
+            var _ = services.answer(
+                    "n0", 0, message("seq-kv", "{'type':'write','key':'k','value':%d}".formatted(value)));
+            assertThat(services.answer("n0", 0, message("seq-kv", "{'type':'read','key':'k'}"))
                             .number("value"))
                     .isEqualTo(value);
             reads.add(Objects.requireNonNullElse(
-                    services.answer("n1", message("seq-kv", "{'type':'read','key':'k'}"))
+                    services.answer("n1", 0, message("seq-kv", "{'type':'read','key':'k'}"))
                             .number("value"),
                     0L));
         }
@@ -118,18 +119,19 @@ class NodeProtocolTest {
 
     @Test
     void linearizableService_createsOnlyOnRequestAndEchoesIdZero() {
-        NodeServices services = new NodeServices(new Random(1));
+        NodeServices services = new NodeServices(new Random(1), _ -> {});
         NodeMessage absent =
-                services.answer("n0", message("lin-kv", "{'type':'cas','key':1,'from':1,'to':2,'msg_id':0}"));
+                services.answer("n0", 0, message("lin-kv", "{'type':'cas','key':1,'from':1,'to':2,'msg_id':0}"));
 
         assertThat(absent.number("code")).isEqualTo(20);
         assertThat(absent.answers(0)).isTrue();
         assertThat(services.answer(
                                 "n0",
+                                0,
                                 message("lin-kv", "{'type':'cas','key':1,'from':1,'to':2,'create_if_not_exists':true}"))
                         .type())
                 .isEqualTo("cas_ok");
-        assertThat(services.answer("n1", message("lin-kv", "{'type':'cas','key':1,'from':1,'to':3}"))
+        assertThat(services.answer("n1", 0, message("lin-kv", "{'type':'cas','key':1,'from':1,'to':3}"))
                         .number("code"))
                 .isEqualTo(22);
     }
@@ -146,6 +148,14 @@ class NodeProtocolTest {
         assertThatThrownBy(() -> NodeProgram.of("my node.sh", folder, "/bin"))
                 .satisfies(error(NodeError.PROGRAM_NOT_EXECUTABLE));
         assertThatThrownBy(() -> NodeProgram.of("sh 'x", folder, "/bin")).satisfies(error(NodeError.UNCLOSED_QUOTE));
+    }
+
+    @Test
+    void variableThatIsNotSetOrHasNoName_isRefused() {
+        for (String added : List.of("UNSET", "=1", "A B=1")) {
+            assertThatThrownBy(() -> NodeProgram.reference("ring").inheriting(Map.of(), List.of(added)))
+                    .satisfies(error(NodeError.NO_SUCH_VARIABLE));
+        }
     }
 
     @Test
@@ -183,10 +193,10 @@ class NodeProtocolTest {
 
     @Test
     void lastWriteWinsService_answersFromEitherReplica() {
-        NodeServices services = new NodeServices(new Random(1));
-        var _ = services.answer("n0", message("lww-kv", "{'type':'write','key':'k','value':1}"));
+        NodeServices services = new NodeServices(new Random(1), _ -> {});
+        var _ = services.answer("n0", 0, message("lww-kv", "{'type':'write','key':'k','value':1}"));
 
-        assertThat(Stream.generate(() -> services.answer("n0", message("lww-kv", "{'type':'read','key':'k'}")))
+        assertThat(Stream.generate(() -> services.answer("n0", 0, message("lww-kv", "{'type':'read','key':'k'}")))
                         .limit(20)
                         .map(NodeMessage::type))
                 .contains("read_ok", "error");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import muster.nodes.reference.ClockNode;
 import muster.nodes.reference.Envelope;
 import muster.nodes.reference.GossipNode;
@@ -99,6 +100,47 @@ public final class PlantedBugs {
                 new ClockNode() {
                     @Override
                     protected void observe(long received) {}
+                };
+            case "right-counter" -> new ServiceCounter(true, true);
+            case "stale-counter" -> new ServiceCounter(true, false);
+            case "no-cas" -> new ServiceCounter(false, true);
+            case "fades" ->
+                new RaftNode() {
+                    private final long fadesAt = now() + (Files.exists(DISK) ? 0 : 20_000);
+                    private int requests;
+
+                    @Override
+                    protected void receive(Envelope message) throws IOException {
+                        if (!message.src().startsWith("c") || now() < fadesAt || ++requests % 3 != 0) {
+                            super.receive(message);
+                        }
+                    }
+                };
+            case "gives-up" ->
+                new ProtocolNode() {
+                    @Override
+                    protected void start() {
+                        peers().forEach(peer -> send(peer, "request_vote", "term", 1));
+                    }
+
+                    @Override
+                    protected void receive(Envelope message) {}
+                };
+            case "dies" ->
+                new ProtocolNode() {
+                    @Override
+                    protected void receive(Envelope message) {
+                        System.err.print("looking for a handler\n".repeat(20) + "no handler for " + message.type());
+                        System.exit(1);
+                    }
+                };
+            case "floods" ->
+                new RaftNode() {
+                    @Override
+                    protected void tick() throws IOException {
+                        super.tick();
+                        IntStream.range(0, 1_000).forEach(_ -> send(peers().getFirst(), "ping_ok"));
+                    }
                 };
             default -> throw new IllegalArgumentException(bug);
         };

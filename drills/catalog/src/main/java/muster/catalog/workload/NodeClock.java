@@ -39,5 +39,10 @@ record NodeClock() implements NodeWorkload {
     }
 
     @Override
+    public boolean hasClients() {
+        return false;
+    }
+
+    @Override
     public void run(ProgramContext context) {}
 }

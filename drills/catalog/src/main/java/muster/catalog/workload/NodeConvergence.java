@@ -7,15 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
+import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
 import muster.engine.history.Evidence;
 import muster.engine.history.NodeEvent;
 import muster.engine.history.Operation;
+import muster.engine.history.Outcome;
 import muster.engine.workload.ProgramContext;
 
 /** What the workloads of gossip and CRDTs share: the last reads, and the cost in messages. */
@@ -25,15 +27,31 @@ final class NodeConvergence {
 
     static final String FINAL_READ = "final-read";
 
+    /** How long a node gets to answer its last read, as in Maelstrom. */
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+
     private static final Duration POLL = Duration.ofMillis(250);
+
+    /** The faults after which every message still arrives. */
+    private static final Set<String> LOSSLESS = Set.of("delay", "pause");
 
     private NodeConvergence() {}
 
-    /** Reads from each node until it is right, or the time is over. */
-    static void readFinally(ProgramContext context, Predicate<Operation> right) throws InterruptedException {
-        long giveUp = context.nowNanos() + QUIET.toNanos();
+    /**
+     * Waits without a request, and then takes one answer from each node. Reading until a node is right would pass a program that is right
+     * only now and then, or only because it was asked.
+     */
+    static void readFinally(ProgramContext context) throws InterruptedException {
+        long readAt = context.nowNanos() + QUIET.toNanos();
+        while (context.nowNanos() < readAt) {
+            if (context.hopeless()) {
+                return;
+            }
+            Thread.sleep(POLL);
+        }
         NodeWorkload.onEachNode(context, caller -> {
-            while (!right.test(caller.call(FINAL_READ)) && context.nowNanos() < giveUp) {
+            while (caller.within(ANSWER_LIMIT).call(FINAL_READ).outcome() instanceof Outcome.Refused
+                    && context.nowNanos() < readAt + ANSWER_LIMIT.toNanos()) {
                 Thread.sleep(POLL);
             }
         });
@@ -67,35 +85,94 @@ final class NodeConvergence {
                 : Optional.of(NodeWorkload.noneAcknowledged(evidence, silent, "read"));
     }
 
-    /** Returns the verdict on nodes that agree. It is undecided if they depend on messages of which the faults took none. */
+    /** Returns the verdict on nodes that agree. It is undecided if the faults were meant to lose their messages, and lost none. */
     static Verdict agreed(Evidence evidence, String measured, String sentence) {
         NodeTrace trace = new NodeTrace(evidence);
+        String perRequest = perRequest(evidence, trace);
+        String figures = "%s; %s messages for each request".formatted(measured, perRequest);
         if (trace.betweenNodes().isEmpty()) {
             return new Verdict.Holds(
-                    measured, sentence + " The nodes sent each other nothing, and no fault cuts off a service.");
+                    figures, sentence + " The nodes sent each other nothing, and no fault cuts off a service.");
+        }
+        if (FaultPeriod.of(evidence).stream().allMatch(fault -> LOSSLESS.contains(fault.fault()))) {
+            return new Verdict.Holds(
+                    figures,
+                    "%s The nodes sent %s messages for each request. No fault of this drill loses one, so resending was not tested."
+                            .formatted(sentence, perRequest));
         }
         long lost = trace.lostInFaults();
         return lost == 0
                 ? new Verdict.Undecided(
-                        measured, "The nodes agree, but the faults lost none of their messages, so nothing was tested.")
+                        figures,
+                        trace.flood()
+                                .orElse(
+                                        "The nodes agree, but the faults lost none of their messages, so nothing was tested."))
                 : new Verdict.Holds(
-                        measured,
+                        figures,
                         "%s The faults lost %s; the nodes sent %s for each request."
-                                .formatted(sentence, Quantities.count(lost, "message"), perRequest(evidence, trace)));
+                                .formatted(sentence, Quantities.count(lost, "message"), perRequest));
     }
 
-    static CheckFigures figures(Evidence evidence) {
+    /**
+     * Names what the services were seen to do to a program whose last reads lack something, and what its author must change.
+     *
+     * @param lacking those reads
+     */
+    static Optional<String> serviceMistake(NodeTrace trace, List<Operation> lacking) {
+        List<NodeEvent.Served> overwrites = trace.of(NodeEvent.Served.class)
+                .filter(served -> served.hazard() == NodeEvent.Hazard.OVERWRITE)
+                .toList();
+        if (!overwrites.isEmpty()) {
+            NodeEvent.Served first = overwrites.getFirst();
+            return Optional.of(
+                    ("Additions overwrote each other: %s to %s replaced a value that their node had not read, the first"
+                                    + " by %s on the key %s. Use cas, and read again if it fails.")
+                            .formatted(
+                                    Quantities.count(overwrites.size(), "write"),
+                                    first.service(),
+                                    first.node(),
+                                    first.key()));
+        }
+        return trace.of(NodeEvent.Served.class)
+                .filter(served -> lacking.stream()
+                        .anyMatch(read -> read.endpoint().equals(served.node())
+                                && read.sentNanos() <= served.atNanos()
+                                && served.atNanos() <= read.doneNanos()))
+                .findFirst()
+                .map(stale ->
+                        ("%s gave %s an old value of the key %s, which it may. Before each read, write a new value"
+                                        + " to any key: only a change brings a node up to date.")
+                                .formatted(stale.service(), stale.node(), stale.key()))
+                .or(() -> trace.of(NodeEvent.Sent.class)
+                                .anyMatch(sent -> sent.to().equals("lww-kv"))
+                        ? Optional.of("The program uses lww-kv, whose two replicas never agree. Use seq-kv or lin-kv.")
+                        : Optional.empty())
+                .or(() -> trace.of(NodeEvent.Sent.class).findAny().isEmpty()
+                        ? Optional.of(
+                                "The nodes sent no message, so each knows only its own clients' requests: pass them on to other nodes.")
+                        : Optional.empty());
+    }
+
+    /** @param more the rows of one workload */
+    static CheckFigures figures(Evidence evidence, List<CheckFigures.Row> more) {
         NodeTrace trace = new NodeTrace(evidence);
         return new CheckFigures(
                 List.of("Figure", "Value"),
-                List.of(
-                        new CheckFigures.Row(List.of("requests", Quantities.grouped(requests(evidence)))),
-                        new CheckFigures.Row(List.of(
-                                "messages between nodes",
-                                Quantities.grouped(trace.betweenNodes().size()))),
-                        new CheckFigures.Row(List.of("lost in the faults", Quantities.grouped(trace.lostInFaults()))),
-                        new CheckFigures.Row(List.of(
-                                "messages for each request, with calls of services", perRequest(evidence, trace)))));
+                Stream.concat(
+                                Stream.of(
+                                        new CheckFigures.Row(List.of(
+                                                "requests", Quantities.grouped(requests(evidence, Long.MAX_VALUE)))),
+                                        new CheckFigures.Row(List.of(
+                                                "messages between nodes",
+                                                Quantities.grouped(
+                                                        trace.betweenNodes().size()))),
+                                        new CheckFigures.Row(List.of(
+                                                "lost in the faults", Quantities.grouped(trace.lostInFaults()))),
+                                        new CheckFigures.Row(List.of(
+                                                "messages for each request, with calls of services",
+                                                perRequest(evidence, trace)))),
+                                more.stream())
+                        .toList());
     }
 
     /** As Maelstrom counts: a service's reply is a message too. */
@@ -105,14 +182,12 @@ final class NodeConvergence {
                 .mapToLong(sent -> nodes.contains(sent.to()) ? 1 : 2)
                 .sum();
         return String.format(
-                Locale.ROOT,
-                "%s%.1f",
-                trace.of(NodeEvent.Truncated.class).findAny().isPresent() ? "more than " : "",
-                (double) messages / Math.max(1, requests(evidence)));
+                Locale.ROOT, "%.1f", (double) messages / Math.max(1, requests(evidence, trace.knownUntilNanos())));
     }
 
-    private static long requests(Evidence evidence) {
+    private static long requests(Evidence evidence, long untilNanos) {
         return evidence.ops().stream()
+                .filter(op -> op.sentNanos() <= untilNanos)
                 .filter(op -> !op.name().equals(FINAL_READ) && !op.name().equals("topology"))
                 .count();
     }

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
+import muster.engine.check.node.NodeTrace;
 import muster.engine.history.Evidence;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -55,16 +54,16 @@ record NodeCounter(boolean negative) implements NodeWorkload {
 
     @Override
     public void run(ProgramContext context) throws InterruptedException {
-        Queue<Operation> additions = new ConcurrentLinkedQueue<>();
         NodeWorkload.runClients(context, caller -> {
             if (ThreadLocalRandom.current().nextBoolean()) {
                 caller.call("read");
             } else {
-                additions.add(caller.call("add", ThreadLocalRandom.current().nextInt(negative ? -5 : 0, 5)));
+                caller.call("add", ThreadLocalRandom.current().nextInt(negative ? -5 : 0, 5));
             }
         });
-        NavigableSet<Long> sums = sums(additions);
-        NodeConvergence.readFinally(context, read -> isOneOf(sums, read));
+        // No other node has been asked since this addition, so none is up to date by chance.
+        context.connect(0, context.members().getFirst()).call("add", 1);
+        NodeConvergence.readFinally(context);
     }
 
     /** Returns the sum of the acknowledged additions, plus that of each subset of those with an unknown outcome. */
@@ -84,12 +83,12 @@ record NodeCounter(boolean negative) implements NodeWorkload {
         return Long.parseLong(Objects.requireNonNull(add.argument()));
     }
 
+    private static Optional<Long> number(Operation read) {
+        return read.result().filter(value -> value.matches("-?\\d{1,18}")).map(Long::valueOf);
+    }
+
     private static boolean isOneOf(Set<Long> sums, Operation read) {
-        return read.result()
-                .filter(value -> value.matches("-?\\d{1,18}"))
-                .map(Long::valueOf)
-                .filter(sums::contains)
-                .isPresent();
+        return number(read).filter(sums::contains).isPresent();
     }
 
     /** The last read of each node is a possible sum. */
@@ -111,7 +110,7 @@ record NodeCounter(boolean negative) implements NodeWorkload {
 
         @Override
         public Optional<CheckFigures> counts(Evidence evidence) {
-            return Optional.of(NodeConvergence.figures(evidence));
+            return Optional.of(NodeConvergence.figures(evidence, List.of()));
         }
 
         private static Verdict judge(Evidence evidence) {
@@ -120,31 +119,53 @@ record NodeCounter(boolean negative) implements NodeWorkload {
             String expected =
                     sums.size() == 1 ? sums.first().toString() : "%d to %d".formatted(sums.first(), sums.last());
             Collection<Operation> reads = NodeConvergence.finalReads(evidence).values();
-            List<String> wrong = reads.stream()
-                    .filter(read -> !isOneOf(sums, read))
-                    .map(read -> "%s reads %s"
-                            .formatted(
-                                    read.endpoint(),
-                                    read.result()
-                                            .filter(value -> value.matches("-?[\\d.]{1,20}"))
-                                            .orElse("no number in \"value\"")))
-                    .toList();
+            List<Operation> wrong =
+                    reads.stream().filter(read -> !isOneOf(sums, read)).toList();
             if (!wrong.isEmpty()) {
                 return new Verdict.Broken(
                         "%d of %d nodes differ".formatted(wrong.size(), reads.size()),
-                        "The sum is %s, but %s. Resend what a fault lost, and merge so that a message that comes twice counts once."
-                                .formatted(expected, wrong.getFirst()),
-                        wrong);
+                        "The sum is %s, but %s. %s"
+                                .formatted(
+                                        expected, describe(wrong.getFirst()), advice(evidence, additions, sums, wrong)),
+                        wrong.stream().map(SumReached::describe).toList());
             }
-            String time = Quantities.length(Math.max(
-                    0,
-                    reads.stream().mapToLong(Operation::doneNanos).max().orElseThrow()
-                            - additions.getLast().sentNanos()));
+            if (additions.stream().noneMatch(add -> add.outcome().acknowledged() && delta(add) != 0)) {
+                return new Verdict.Undecided(
+                        expected, "No acknowledged addition changed the sum, so none could be missed.");
+            }
             return NodeConvergence.agreed(
                     evidence,
-                    "%s; converged within %s".formatted(expected, time),
-                    "Every node had the sum of %s at most %s after the last."
-                            .formatted(Quantities.count(additions.size(), "addition"), time));
+                    "%s on each node".formatted(expected),
+                    "Every node had the sum of %s in its last read."
+                            .formatted(Quantities.count(additions.size(), "addition")));
+        }
+
+        private static String describe(Operation read) {
+            return "%s reads %s"
+                    .formatted(
+                            read.endpoint(),
+                            read.result()
+                                    .filter(value -> value.matches("-?[\\d.]{1,20}"))
+                                    .orElse("no number in \"value\""));
+        }
+
+        private static String advice(
+                Evidence evidence, List<Operation> additions, NavigableSet<Long> sums, List<Operation> wrong) {
+            Optional<Long> value = number(wrong.getFirst());
+            if (value.isEmpty()) {
+                return "Put the sum as an integer into the field \"value\" of read_ok.";
+            }
+            boolean growing = additions.stream().allMatch(add -> delta(add) >= 0);
+            if (growing && value.get() > sums.last()) {
+                return "Some addition counted twice, or although it was refused: a message or a request that is repeated must count once.";
+            }
+            NodeTrace trace = new NodeTrace(evidence);
+            return NodeConvergence.serviceMistake(trace, wrong)
+                    .orElseGet(
+                            () -> trace.lostInFaults() > 0
+                                    ? "The faults lost %s. Resend what a fault lost, and merge so that a message that comes twice counts once."
+                                            .formatted(Quantities.count(trace.lostInFaults(), "message"))
+                                    : "No message was lost: see that each addition is stored before add_ok, and that a read counts all of them.");
         }
     }
 }

@@ -71,5 +71,10 @@ record NodeElection(Duration within, boolean durable) implements NodeWorkload {
     }
 
     @Override
+    public boolean hasClients() {
+        return false;
+    }
+
+    @Override
     public void run(ProgramContext context) {}
 }

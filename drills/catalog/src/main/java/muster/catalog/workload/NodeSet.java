@@ -1,16 +1,13 @@
 package muster.catalog.workload;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -20,9 +17,10 @@ import muster.engine.check.CheckFigures;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
+import muster.engine.check.node.FaultPeriod;
+import muster.engine.check.node.NodeTrace;
 import muster.engine.command.ForeignText;
 import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.json.Json;
@@ -100,23 +98,20 @@ record NodeSet(boolean broadcast) implements NodeWorkload {
     @Override
     public void run(ProgramContext context) throws InterruptedException {
         AtomicLong next = new AtomicLong();
-        Set<String> known = ConcurrentHashMap.newKeySet();
         NodeWorkload.runClients(context, caller -> {
             if (ThreadLocalRandom.current().nextBoolean()) {
-                known.addAll(elements(caller.call("read")));
-                return;
-            }
-            String element = String.valueOf(next.getAndIncrement());
-            if (caller.call(adds(), element).outcome().acknowledged()) {
-                known.add(element);
+                caller.call("read");
+            } else {
+                caller.call(adds(), next.getAndIncrement());
             }
         });
-        NodeConvergence.readFinally(
-                context, read -> read.outcome().acknowledged() && elements(read).containsAll(known));
+        // No other node has been asked since this addition, so none is up to date by chance.
+        context.connect(0, context.members().getFirst()).call(adds(), next.get());
+        NodeConvergence.readFinally(context);
     }
 
     /** Go writes an empty list as null. */
-    private static Set<String> elements(Operation read) {
+    static Set<String> elements(Operation read) {
         return Stream.of(read.result().orElse("").replaceAll("^\\[|]$", "").split(","))
                 .filter(element -> !element.isEmpty())
                 .collect(Collectors.toSet());
@@ -142,14 +137,18 @@ record NodeSet(boolean broadcast) implements NodeWorkload {
 
         @Override
         public Optional<CheckFigures> counts(Evidence evidence) {
-            return Optional.of(NodeConvergence.figures(evidence));
+            return Optional.of(NodeConvergence.figures(
+                    evidence,
+                    ElementSpread.of(NodeWorkload.calls(evidence, adds), reads(evidence))
+                            .map(spread -> List.of(
+                                    CheckFigures.row("until an element is on every node, median", spread.median()),
+                                    CheckFigures.row("until an element is on every node, longest", spread.longest())))
+                            .orElse(List.of())));
         }
 
         private Verdict judge(Evidence evidence) {
             List<Operation> added = NodeWorkload.calls(evidence, adds);
-            List<Operation> reads = evidence.ops().stream()
-                    .filter(op -> op.name().endsWith("read") && op.outcome().acknowledged())
-                    .toList();
+            List<Operation> reads = reads(evidence);
             Set<String> seen = reads.stream()
                     .flatMap(read -> elements(read).stream())
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -187,7 +186,7 @@ record NodeSet(boolean broadcast) implements NodeWorkload {
                 return new Verdict.Broken(
                         "%d of %d lost".formatted(lost.size(), due.size()),
                         "%s never reached every node. %s"
-                                .formatted(Quantities.count(lost.size(), "element"), advice(evidence, lost)),
+                                .formatted(Quantities.count(lost.size(), "element"), advice(evidence, lost, last)),
                         lost.stream()
                                 .limit(10)
                                 .map(add -> "%s, added at %s at %s, is missing on %s"
@@ -202,36 +201,45 @@ record NodeSet(boolean broadcast) implements NodeWorkload {
                                                         .collect(Collectors.joining(", "))))
                                 .toList());
             }
-            String time = Quantities.length(convergenceNanos(evidence, due, reads));
-            return NodeConvergence.agreed(
-                    evidence,
-                    "%s; converged within %s".formatted(Quantities.count(due.size(), "element"), time),
-                    "All %s reached every node; they had caught up at most %s after the last fault."
-                            .formatted(Quantities.count(due.size(), "element"), time));
+            String elements = Quantities.count(due.size(), "element");
+            return ElementSpread.of(added, reads)
+                    .map(spread -> NodeConvergence.agreed(
+                            evidence,
+                            "%s, everywhere after %s (median)".formatted(elements, spread.median()),
+                            "All %s reached every node: half of them within %s, the slowest after %s."
+                                    .formatted(elements, spread.median(), spread.longest())))
+                    .orElseThrow();
         }
 
-        private static String advice(Evidence evidence, List<Operation> lost) {
-            long fault = evidence.judged().fromNanos();
-            return lost.getFirst().doneNanos() < fault - Duration.ofSeconds(2).toNanos()
-                    ? "Some were added long before the first fault: pass each new element on to other nodes."
-                    : "The program does not resend what a fault lost: repeat each message until its receiver acknowledges it.";
-        }
-
-        /** Returns the time from the end of the last fault until each node was seen with all that had been added by then. */
-        private static long convergenceNanos(Evidence evidence, List<Operation> due, List<Operation> reads) {
-            long healed = evidence.faultWindow().map(Interval::toNanos).orElse(0L);
-            List<String> before = due.stream()
-                    .filter(add -> add.doneNanos() <= healed)
-                    .map(add -> Objects.requireNonNull(add.argument()))
+        private static List<Operation> reads(Evidence evidence) {
+            return evidence.ops().stream()
+                    .filter(op -> op.name().endsWith("read") && op.outcome().acknowledged())
                     .toList();
-            Map<String, Long> caughtUp = new HashMap<>();
-            reads.stream()
-                    .filter(read -> read.doneNanos() >= healed && elements(read).containsAll(before))
-                    .forEach(read -> caughtUp.putIfAbsent(read.endpoint(), read.doneNanos()));
-            return caughtUp.values().stream()
-                    .mapToLong(nanos -> nanos - healed)
-                    .max()
-                    .orElse(0);
+        }
+
+        private static String advice(Evidence evidence, List<Operation> lost, Map<String, Set<String>> last) {
+            NodeTrace trace = new NodeTrace(evidence);
+            Operation first = lost.getFirst();
+            List<Operation> lacking = NodeConvergence.finalReads(evidence).values().stream()
+                    .filter(read ->
+                            !last.getOrDefault(read.endpoint(), Set.of()).contains(first.argument()))
+                    .toList();
+            return NodeConvergence.serviceMistake(trace, lacking).orElseGet(() -> {
+                if (first.doneNanos()
+                        < evidence.judged().fromNanos() - Duration.ofSeconds(2).toNanos()) {
+                    return "Some were added long before the first fault: pass each new element on to other nodes.";
+                }
+                if (trace.keepsNothingOnDisk()) {
+                    return "The program keeps nothing on disk: a node that starts again must get its elements back.";
+                }
+                boolean duringFault = FaultPeriod.of(evidence).stream()
+                        .anyMatch(fault -> fault.overlaps(
+                                first.sentNanos(),
+                                first.doneNanos() + Duration.ofSeconds(2).toNanos()));
+                return duringFault && trace.lostInFaults() > 0
+                        ? "The program does not resend what a fault lost: repeat each message until its receiver acknowledges it."
+                        : "No fault lost a message when the first of them was added: pass each element on, also if no further request comes.";
+            });
         }
     }
 }

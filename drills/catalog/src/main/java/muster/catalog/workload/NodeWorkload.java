@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
+import muster.engine.check.node.NodeTrace;
 import muster.engine.check.node.ProgramRuns;
 import muster.engine.cluster.Request;
 import muster.engine.history.Evidence;
@@ -59,17 +60,24 @@ interface NodeWorkload extends ClientProgram {
                         .toList());
     }
 
-    /** A crash explains all other verdicts, and an undecided main check says more than one that holds. */
+    /** A crash or a flood explains all other verdicts, and an undecided main check says more than one that holds. */
     @Override
     default Optional<String> headline(Evidence evidence) {
         if (new ProgramRuns().evaluate(evidence) instanceof Verdict.Broken crash) {
             return Optional.of(crash.why());
         }
-        return Optional.of(ownChecks().getFirst().evaluate(evidence))
-                .filter(Verdict.Undecided.class::isInstance)
-                .filter(_ -> ownChecks().stream()
-                        .skip(1)
-                        .noneMatch(check -> check.evaluate(evidence) instanceof Verdict.Broken))
+        List<Verdict> verdicts =
+                ownChecks().stream().map(check -> check.evaluate(evidence)).toList();
+        Optional<String> broken = verdicts.stream()
+                .filter(Verdict.Broken.class::isInstance)
+                .map(Verdict::why)
+                .findFirst();
+        Optional<String> flood = new NodeTrace(evidence).flood();
+        if (flood.isPresent() && !verdicts.stream().allMatch(Verdict.Holds.class::isInstance)) {
+            return Optional.of(flood.get() + broken.map(why -> " " + why).orElse(""));
+        }
+        return Optional.of(verdicts.getFirst())
+                .filter(main -> main instanceof Verdict.Undecided && broken.isEmpty())
                 .map(Verdict::why);
     }
 

@@ -9,7 +9,7 @@ import muster.engine.history.Event;
 import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.Interval;
 import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
+import muster.engine.history.NodeEvent;
 import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,23 +22,8 @@ class NodeWorkloadsTest {
     private long id;
 
     private void call(String node, String function, @Nullable String values, Outcome outcome) {
-        long at = (id + 1) * 1_000_000_000;
-        run.op(new Operation(
-                id,
-                0,
-                id,
-                Operation.Kind.FUNCTION,
-                "main",
-                values,
-                null,
-                node,
-                at,
-                at,
-                at + 1,
-                outcome,
-                null,
-                function,
-                null));
+        long at = (id + 1) * 1_000;
+        run.function(at, at + 1, node, values == null ? function : function + " " + values, outcome);
         id++;
     }
 
@@ -115,5 +100,37 @@ class NodeWorkloadsTest {
         assertThat(NodeSet.grid(5))
                 .containsEntry("n1", List.of("n0", "n2", "n4"))
                 .containsEntry("n2", List.of("n1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OVERWRITE, 1, Use cas",
+        "STALE_ANSWER, 3, an old value of the key",
+        "STALE_ANSWER, 1, No message was lost"
+    })
+    void counterOnAService_isToldWhatTheServiceDid(NodeEvent.Hazard hazard, long second, String advice) {
+        call("m1", "add", "3", ok(null));
+        call("m1", "final-read", null, ok("3"));
+        call("m2", "final-read", null, ok("0"));
+        run.node(new NodeEvent.Sent("m2", 0, "seq-kv", "read", null, null, 1L, null, null))
+                .node(new NodeEvent.Served("m2", second * 1_000_000_000, "seq-kv", "\"total\"", hazard));
+
+        assertThat(judge(new NodeCounter(false)).why()).contains(advice).doesNotContain("Resend");
+    }
+
+    @Test
+    void delayThatLosesNothing_holdsWithTheTimeUntilAnElementIsEverywhere() {
+        run.event(500, new Event.FaultIntended(1, "delay", "m1", "n1", "heal"))
+                .event(502, new Event.FaultInjected(1, new Interval(500_000_000, 502_000_000)))
+                .stamped(1_500, "m1", "m2", 1);
+        call("m1", "add", "0", ok(null));
+        call("m2", "read", null, ok("[]"));
+        call("m1", "final-read", null, ok("[0]"));
+        call("m2", "final-read", null, ok("[0]"));
+
+        assertThat(judge(new NodeSet(false)))
+                .isInstanceOf(Verdict.Holds.class)
+                .extracting(Verdict::measured)
+                .isEqualTo("1 element, everywhere after 1.00 s to 3.00 s (median); 0.5 messages for each request");
     }
 }

@@ -3,6 +3,7 @@ package muster.catalog.workload;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import muster.engine.history.Event;
+import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
@@ -18,7 +19,7 @@ final class VariantCalls {
     static final Outcome TIMED_OUT = new Outcome.Unknown("no answer");
 
     private final ComparedProgram program;
-    private final Variant variant;
+    private Variant variant;
     private final EvidenceBuilder evidence = EvidenceBuilder.members(3)
             .event(1_000, new Event.StepStarted("2", Event.StepStarted.PROVOKE, "1 s"))
             .event(2_000, new Event.StepEnded("2", "ended"))
@@ -59,6 +60,15 @@ final class VariantCalls {
                 words[0],
                 parent));
         return next++;
+    }
+
+    /** Makes the following calls those of another variant. */
+    void continueWith(Variant other) {
+        variant = other;
+    }
+
+    Evidence evidence() {
+        return evidence.build();
     }
 
     VariantResult judge() {

@@ -24,6 +24,7 @@ public sealed interface Check
                 BankInvariant,
                 FaultEffective,
                 RedundancyReturns,
+                ServiceReturns,
                 WorkloadCheck {
 
     /** The check's name in a drill file. */

@@ -23,7 +23,7 @@ public record CheckFigures(List<String> columns, List<Row> rows) {
     }
 
     /** Creates a row from its cells. */
-    static Row row(String... cells) {
+    public static Row row(String... cells) {
         return new Row(List.of(cells));
     }
 }

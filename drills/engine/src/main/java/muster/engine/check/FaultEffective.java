@@ -2,6 +2,8 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 
@@ -49,6 +51,16 @@ public record FaultEffective() implements Check {
                     "%s ended early: something else reverted it before the drill did."
                             .formatted(Quantities.count(lapsed.size(), "fault")),
                     lapsed);
+        }
+        Set<String> skipped = evidence.events(Event.StepStarted.class).stream()
+                .filter(step -> step.name().equals(Event.StepStarted.SKIPPED))
+                .map(Event.StepStarted::step)
+                .collect(Collectors.toSet());
+        for (Event.StepEnded step : evidence.events(Event.StepEnded.class)) {
+            if (skipped.contains(step.step())) {
+                return new Verdict.Undecided(
+                        measured, "No fault was injected from step %s on: %s.".formatted(step.step(), step.doubt()));
+            }
         }
         if (faults.isEmpty()) {
             return new Verdict.Undecided(measured, "Nothing was injected.");

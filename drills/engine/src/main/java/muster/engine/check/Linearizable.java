@@ -1,16 +1,17 @@
 package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import java.util.List;
+import java.util.stream.IntStream;
 import muster.engine.check.register.LinearizabilityResult;
 import muster.engine.check.register.Registers;
 import muster.engine.check.register.Staleness;
 import muster.engine.history.Evidence;
 import muster.engine.history.Operation;
+import muster.engine.history.OperationList;
 
 /**
  * The registers are linearizable: each behaves like a single copy. Local reads are excluded; their staleness is reported separately.
- * The store's own order of the writes must agree with real time too ({@link StoreOrder}). Undecided only if no call succeeded, if the
+ * The store's own order of the writes must agree with real time too ({@link StoreOrder}). Undecided if no write or no read succeeded, if the
  * history is not well-formed, or if values repeat and the search does not end within its budget.
  */
 @JsonTypeName("linearizable")
@@ -42,7 +43,16 @@ public record Linearizable() implements Check {
         if (linearizable.calls() == 0) {
             return new Verdict.Undecided("not measured", "No call was answered.");
         }
-        List<Operation> ops = evidence.ops();
+        OperationList ops = evidence.calls();
+        if (IntStream.range(0, ops.size()).noneMatch(index -> ops.kind(index).onRegister() && ops.wrote(index))) {
+            return new Verdict.Undecided("not measured", "No write was acknowledged, so no read could be stale.");
+        }
+        if (IntStream.range(0, ops.size())
+                .noneMatch(index -> ops.acknowledged(index)
+                        && (ops.kind(index) == Operation.Kind.READ
+                                || ops.kind(index) == Operation.Kind.COMPARE_AND_SET))) {
+            return new Verdict.Undecided("not measured", "No read was answered, so no write could be missed.");
+        }
         Staleness local = Staleness.of(ops, Operation.Kind.LOCAL_READ);
         String stale = local.reads() == 0
                 ? ""

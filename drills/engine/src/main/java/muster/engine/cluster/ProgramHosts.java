@@ -3,6 +3,7 @@ package muster.engine.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import muster.engine.history.Member;
 
 /** The machines of a site on which a drill starts the user's own program, each behind a relay. */
@@ -21,8 +22,10 @@ public interface ProgramHosts {
      *
      * @param relay the text of the relay
      * @param command the program's command line, for {@code sh}; it runs in the member's own folder, and never as root
+     * @param environment all variables of the program
      * @param files the files and directories that the program must be able to read
      * @throws muster.engine.error.UserException if a machine cannot be prepared
      */
-    void start(String relay, String command, List<Path> files) throws IOException, InterruptedException;
+    void start(String relay, String command, Map<String, String> environment, List<Path> files)
+            throws IOException, InterruptedException;
 }

@@ -27,6 +27,9 @@ public interface ProgramStore extends Store {
     /** True if the program has ended by itself or broken the protocol, so that further faults would show nothing. */
     boolean failed();
 
+    /** True if the nodes have sent more messages than a run records. */
+    boolean flooded();
+
     /** True if a member has shown that it leads, at any time since the start. */
     boolean leaderSeen();
 }

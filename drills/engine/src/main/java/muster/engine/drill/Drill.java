@@ -103,6 +103,11 @@ public record Drill(
         return Optional.ofNullable(workload.program());
     }
 
+    /** False if the workload makes no calls. */
+    public boolean hasClients() {
+        return program().map(ClientProgram::hasClients).orElse(true);
+    }
+
     /** Returns the checks of the workload's client program, followed by those that the drill expects. */
     public List<Check> checks() {
         return Stream.<Check>concat(program().stream().flatMap(program -> program.checks().stream()), expect.stream())

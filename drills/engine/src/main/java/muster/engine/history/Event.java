@@ -33,6 +33,9 @@ public sealed interface Event {
 
         /** The name of a step during which a workload's client program causes its own fault. */
         public static final String PROVOKE = "provoke";
+
+        /** The name of a fault's step that was left out, like all later ones, because the user's program was beyond testing. */
+        public static final String SKIPPED = "skipped";
     }
 
     /**
@@ -42,17 +45,19 @@ public sealed interface Event {
      * @param text a description of the result
      * @param doubt why the result does not meet the drill's requirements, such as an unsteady cluster; null if it does
      * @param failedCalls the number of calls that failed during a steady step; null for other steps
+     * @param busyMachine the load of Muster's machine during a steady step in which calls failed; null unless it was overloaded
      */
     @JsonTypeName("step-ended")
     record StepEnded(
             String step,
             String text,
             @Nullable String doubt,
-            @Nullable Long failedCalls) implements Event {
+            @Nullable Long failedCalls,
+            @Nullable String busyMachine) implements Event {
 
         /** Creates the event of a step that counts no calls. */
         public StepEnded(String step, String text, @Nullable String doubt) {
-            this(step, text, doubt, null);
+            this(step, text, doubt, null, null);
         }
 
         /** Creates the event of a step whose result meets the drill's requirements. */

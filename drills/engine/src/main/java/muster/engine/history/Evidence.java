@@ -2,6 +2,7 @@ package muster.engine.history;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param statusSamples the status that the members reported, in the order of the requests
  * @param doubts problems of the files, such as a torn last line that was dropped
  * @param secondary the evidence of each secondary store, with its own calls, status samples and events
- * @param nodeEvents what the nodes did, if the store is the user's own program
+ * @param nodeEvents what the nodes did, in the order of time, if the store is the user's own program
  */
 public record Evidence(
         RunFacts facts,
@@ -39,7 +40,9 @@ public record Evidence(
         statusSamples = List.copyOf(statusSamples);
         doubts = List.copyOf(doubts);
         secondary = List.copyOf(secondary);
-        nodeEvents = List.copyOf(nodeEvents);
+        nodeEvents = nodeEvents.stream()
+                .sorted(Comparator.comparingLong(NodeEvent::atNanos))
+                .toList();
     }
 
     /** Creates the evidence of a run without secondary stores. */

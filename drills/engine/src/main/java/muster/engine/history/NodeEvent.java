@@ -81,6 +81,27 @@ public sealed interface NodeEvent {
         }
     }
 
+    /**
+     * A service did what its consistency allows, and a program may not expect.
+     *
+     * @param service such as {@code seq-kv}
+     * @param key the key's JSON, shortened
+     */
+    @JsonTypeName("served")
+    record Served(String node, long atNanos, String service, String key, Hazard hazard) implements NodeEvent {
+        public Served {
+            key = ForeignText.line(key);
+        }
+    }
+
+    /** What a service did to a node's request. */
+    enum Hazard {
+        /** It answered from an old state, in which the key had another value. */
+        STALE_ANSWER,
+        /** It let a write replace a value that another node had written since this one read the key. */
+        OVERWRITE
+    }
+
     /** The limit of recorded messages was reached; later ones were delivered, but are not known. */
     @JsonTypeName("truncated")
     record Truncated(String node, long atNanos) implements NodeEvent {}

@@ -9,6 +9,7 @@ import muster.engine.check.Gap;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
 import muster.engine.check.QuorumLoss;
+import muster.engine.check.ServiceReturns;
 import muster.engine.check.WriteAccounting;
 import muster.engine.drill.Observation;
 import muster.engine.history.Event;
@@ -42,7 +43,16 @@ final class Headline {
         return qualified(main, evidence, verdicts);
     }
 
-    private static String qualified(String main, Evidence evidence, List<Findings.CheckResult> verdicts) {
+    private static String qualified(String result, Evidence evidence, List<Findings.CheckResult> verdicts) {
+        // A short outage is no comfort if the store never came back.
+        String main = verdicts.stream()
+                .filter(judged -> judged.check().equals(ServiceReturns.ID)
+                        && judged.verdict().equals("broken"))
+                .map(Findings.CheckResult::why)
+                .filter(why -> !why.equals(result))
+                .findFirst()
+                .map(why -> result + " " + why)
+                .orElse(result);
         Optional<String> cut = IncompleteRun.why(evidence);
         if (cut.isPresent()) {
             return "%s. Until then: %s".formatted(capital(cut.get()), main);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import muster.engine.check.Check;
@@ -15,6 +16,7 @@ import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
 import muster.engine.check.RedundancyReturns;
 import muster.engine.check.SecondaryLostWrites;
+import muster.engine.check.ServiceReturns;
 import muster.engine.check.Verdict;
 import muster.engine.check.WriteAccounting;
 import muster.engine.check.WriteGap;
@@ -26,6 +28,7 @@ import muster.engine.history.OperationList;
 import muster.engine.history.StatusSample;
 import muster.engine.workload.ClientProgram;
 import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.Variant;
 import muster.engine.workload.VariantComparison;
 import org.jspecify.annotations.Nullable;
 
@@ -101,8 +104,22 @@ public final class Reporter {
         List<Step> steps = Step.flatten(drill.timeline()).toList();
         add(checks, new FaultEffective(), steps.stream().anyMatch(Step.Inject.class::isInstance));
         add(checks, new RedundancyReturns(), steps.stream().anyMatch(Step.AwaitRedundancy.class::isInstance));
+        Set<String> mistakes = drill.program().stream()
+                .flatMap(program -> program.variants().stream())
+                .filter(Variant::wrong)
+                .map(Variant::name)
+                .collect(Collectors.toSet());
+        add(checks, new ServiceReturns(mistakes), drill.hasClients() && endsSteadily(drill.timeline()));
         add(checks, new SecondaryLostWrites(), !drill.secondaryStores().isEmpty());
         return checks;
+    }
+
+    /** True if a steady step follows the last fault or action. */
+    private static boolean endsSteadily(List<Step> timeline) {
+        List<Step> afterwards = timeline.reversed().stream()
+                .takeWhile(step -> !(step instanceof Step.Inject || step instanceof Step.Perform))
+                .toList();
+        return afterwards.size() < timeline.size() && afterwards.stream().anyMatch(Step.Steady.class::isInstance);
     }
 
     private static void add(List<Check> checks, Check check, boolean applies) {

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import muster.engine.cluster.ProgramStore;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreSession;
 import muster.engine.drill.Workload;
@@ -250,6 +251,11 @@ final class ProgramLoad implements RunningLoad {
         @Override
         public boolean running() {
             return running;
+        }
+
+        @Override
+        public boolean hopeless() {
+            return store instanceof ProgramStore own && own.failed();
         }
 
         @Override

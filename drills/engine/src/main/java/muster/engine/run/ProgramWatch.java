@@ -1,10 +1,12 @@
 package muster.engine.run;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.cluster.ProgramStore;
 import muster.engine.drill.Drill;
+import muster.engine.history.Event;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
 import muster.engine.history.StoreKind;
@@ -20,16 +22,24 @@ final class ProgramWatch {
 
     private final ProgramStore store;
     private final boolean needsLeader;
+    private final boolean needsMessages;
     private boolean leaderless;
+    private boolean skipping;
 
     ProgramWatch(ProgramStore store, Drill drill) {
         this.store = store;
         this.needsLeader = drill.program().filter(ClientProgram::needsLeader).isPresent();
+        this.needsMessages = !drill.hasClients();
     }
 
     /** True if further steps would show nothing. */
     boolean hopeless() {
-        return leaderless || store.failed();
+        return leaderless || store.failed() || (needsMessages && store.flooded());
+    }
+
+    /** True once a fault was left out. */
+    boolean skipping() {
+        return skipping;
     }
 
     /** True if the first step may begin without further waiting. */
@@ -42,9 +52,21 @@ final class ProgramWatch {
         return led(view) || !store.leaderSeen();
     }
 
-    /** Notes that a fault which no other one encloses is due. */
-    void faultDue(LeadershipView view) {
+    /** Notes that a fault which no other one encloses is due. Returns the events that say why, if it is the first one to be left out. */
+    List<Event> faultDue(LeadershipView view, String step) {
         leaderless |= needsLeader && !led(view);
+        if (skipping || !hopeless()) {
+            return List.of();
+        }
+        skipping = true;
+        String why = store.failed()
+                ? "the program has failed"
+                : store.flooded() && needsMessages
+                        ? "the nodes flood each other with more messages than Muster records"
+                        : store.leaderSeen() ? "the nodes agree on no leader" : "no node shows that it leads";
+        return List.of(
+                new Event.StepStarted(step, Event.StepStarted.SKIPPED, "this fault and all later ones"),
+                new Event.StepEnded(step, "no further fault is injected", why));
     }
 
     /** All nodes run; and if the program shows its leader, they follow one. */

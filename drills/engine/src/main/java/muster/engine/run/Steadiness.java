@@ -72,6 +72,13 @@ final class Steadiness {
         throw refusal;
     }
 
+    /** Describes this machine's load since a time of the run; empty unless it can explain failed calls. */
+    Optional<String> busyMachine(long sinceNanos) {
+        return Optional.of(machineSince.apply(sinceNanos))
+                .filter(MachineLoad::overloaded)
+                .map(MachineLoad::describe);
+    }
+
     /** Returns the error with which {@link #nextRound} stopped the run; empty if it did not. */
     Optional<UserException> refusal() {
         return Optional.ofNullable(refusal);

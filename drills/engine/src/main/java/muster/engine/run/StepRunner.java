@@ -154,13 +154,17 @@ final class StepRunner {
     }
 
     private void steady(String place, String name, Duration length) throws InterruptedException {
+        if (program != null && program.skipping()) {
+            return;
+        }
         steadiness.begin();
         note(new Event.StepStarted(place, name, "%d s".formatted(length.toSeconds())));
         long writes = liveStats.writesAcknowledged();
         long reads = liveStats.readsAcknowledged();
         long functions = liveStats.functionsAnswered();
         long failed = liveStats.failed();
-        pauseUnlessFinished(now() + length.toNanos());
+        long began = now();
+        pauseUnlessFinished(began + length.toNanos());
         long wrote = liveStats.writesAcknowledged() - writes;
         long read = liveStats.readsAcknowledged() - reads;
         long called = liveStats.functionsAnswered() - functions;
@@ -176,7 +180,9 @@ final class StepRunner {
         String answered = load instanceof ProgramLoad
                 ? "%d calls".formatted(called)
                 : "%d writes, %d reads".formatted(wrote, read);
-        note(new Event.StepEnded(place, "%s, %d failed".formatted(answered, calls.failed()), doubt, calls.failed()));
+        String busy = calls.failed() == 0 ? null : steadiness.busyMachine(began).orElse(null);
+        note(new Event.StepEnded(
+                place, "%s, %d failed".formatted(answered, calls.failed()), doubt, calls.failed(), busy));
     }
 
     private void provoke(String place, Duration length) throws InterruptedException {
@@ -198,7 +204,7 @@ final class StepRunner {
     private void inject(String place, Step.Inject inject) throws InterruptedException {
         if (program != null && hit.isEmpty()) {
             pauseUnless(program::aimed, now() + ProgramWatch.ELECTION_LIMIT.toNanos());
-            program.faultDue(liveStats.view());
+            program.faultDue(liveStats.view(), place).forEach(this::note);
         }
         if (finished.getAsBoolean()) {
             return;
@@ -297,20 +303,17 @@ final class StepRunner {
     private NodeFault nodeFault(Step.Inject inject, Member member, List<Member> rest, Duration open) {
         ResolvedFault resolvedFault = inject.fault().resolve(member, rest);
         FaultScripts scripts = injectionContext.site().scripts(resolvedFault);
+        // Manual steps get additional time before and after the fault.
+        Duration recoversWithin = NodeFault.latest(open)
+                .plus(inject.fault().byHand() ? inject.fault().downtime() : Duration.ZERO);
         return new NodeFault(
                 inject.fault().id(),
                 member,
                 scripts,
                 injectionContext.site().order(resolvedFault).orElse(null),
-                recoversWithin(inject, open),
+                recoversWithin,
                 inject.fault().downtime(),
                 inject.fault().byHand());
-    }
-
-    /** Returns the delay of the node's recovery timer. Manual steps get additional time before and after the fault. */
-    private static Duration recoversWithin(Step.Inject inject, Duration open) {
-        Duration needed = NodeFault.latest(open);
-        return inject.fault().byHand() ? needed.plus(inject.fault().downtime()) : needed;
     }
 
     private static void closeAll(Deque<Injection> open) {

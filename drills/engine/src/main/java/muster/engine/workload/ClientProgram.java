@@ -28,6 +28,11 @@ public interface ClientProgram {
     /** The checks of every run. A drill can expect further ones. */
     List<WorkloadCheck> checks();
 
+    /** False if it makes no calls, so that its checks rest on the messages of the nodes alone. */
+    default boolean hasClients() {
+        return true;
+    }
+
     /** True if its checks need a program that shows its leader. Without one, the run injects no further fault. */
     default boolean needsLeader() {
         return false;

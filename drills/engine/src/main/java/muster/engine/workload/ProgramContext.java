@@ -68,6 +68,9 @@ public interface ProgramContext {
     /** True until the last steady step has ended. */
     boolean running();
 
+    /** True if the members are the user's own program, and it has failed: further calls would show nothing. */
+    boolean hopeless();
+
     /** Returns the {@code provoke} step in progress; empty if there is none. */
     Optional<Provocation> provocation();
 

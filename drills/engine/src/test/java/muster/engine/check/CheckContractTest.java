@@ -35,6 +35,7 @@ class CheckContractTest {
             new BankInvariant(),
             new FaultEffective(),
             new RedundancyReturns(),
+            new ServiceReturns(Set.of()),
             new SecondaryLostWrites());
 
     private static final Evidence SAMPLE = SampleEvidence.leaderKill();

@@ -273,7 +273,7 @@ class ChecksTest {
     @Test
     void linearizable_isUndecidedWithoutAnswers() {
         undecided(new Linearizable(), members().refused("m1", 0, 1).ended(2).build(), "No call was answered");
-        holds(new Linearizable(), members().acked("m1", 0, 1).ended(2).build(), "1 call");
+        undecided(new Linearizable(), members().acked("m1", 0, 1).ended(2).build(), "No read was answered");
     }
 
     @Test

@@ -110,7 +110,7 @@ class StoreOrderTest {
                     2L * calls + 1,
                     acked("v" + calls, epoch, 100 - calls));
         }
-        assertThat(new Linearizable().evaluate(run.ended(9).build())).isInstanceOf(Verdict.Holds.class);
+        assertThat(StoreOrder.violation(run.ended(9).build())).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -24,6 +25,7 @@ public final class EvidenceBuilder {
     private final List<RecoveredWrite> found = new ArrayList<>();
     private final List<StatusSample> samples = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
+    private final List<NodeEvent> nodeEvents = new ArrayList<>();
     private RunFacts facts;
 
     private EvidenceBuilder(int members) {
@@ -268,6 +270,68 @@ public final class EvidenceBuilder {
         return new StatusSample.RaftSample(member, role, leader, term, 1_284, 1_284, "3.4.23", 1_200_000, List.of());
     }
 
+    /** Adds a steady step. */
+    public EvidenceBuilder steady(String step, long fromMillis, long toMillis) {
+        return event(fromMillis, new Event.StepStarted(step, "steady", ""))
+                .event(toMillis, new Event.StepEnded(step, ""));
+    }
+
+    /** Adds what a node of a program did. */
+    public EvidenceBuilder node(NodeEvent event) {
+        nodeEvents.add(event);
+        return this;
+    }
+
+    /** Adds a message between nodes that arrives 1 ms later. */
+    public EvidenceBuilder delivered(NodeEvent.Sent sent) {
+        return node(sent).node(new NodeEvent.Received(sent.to(), sent.atNanos() + MILLI, sent.node(), sent.atNanos()));
+    }
+
+    /** Adds a message of an election. */
+    public EvidenceBuilder message(long at, String from, String to, NodeEvent.Meaning meaning, long term) {
+        return delivered(new NodeEvent.Sent(from, at * MILLI, to, meaning.name(), term, meaning, null, null, null));
+    }
+
+    /** Adds a request for a vote, and the vote. */
+    public EvidenceBuilder vote(long at, String candidate, String voter, long term) {
+        return message(at, candidate, voter, NodeEvent.Meaning.ASKS_VOTE, term)
+                .message(at + 2, voter, candidate, NodeEvent.Meaning.GRANTS_VOTE, term);
+    }
+
+    /** Adds a vote, and the first heartbeat of its winner. */
+    public EvidenceBuilder elect(long at, String candidate, String voter, long term) {
+        return vote(at, candidate, voter, term).message(at + 4, candidate, voter, NodeEvent.Meaning.LEADS, term);
+    }
+
+    /** Adds a message with a Lamport clock. */
+    public EvidenceBuilder stamped(long at, String from, String to, long clock) {
+        return delivered(new NodeEvent.Sent(from, at * MILLI, to, "ping", null, null, null, null, Map.of("", clock)));
+    }
+
+    /** Adds a call of a client program with one variant. */
+    public EvidenceBuilder function(long sentMillis, long doneMillis, String member, String call, Outcome outcome) {
+        String[] words = call.split(" ", 2);
+        long id = ops.size();
+        long sent = sentMillis * MILLI;
+        String values = words.length > 1 ? words[1] : null;
+        return op(new Operation(
+                id,
+                0,
+                id,
+                Operation.Kind.FUNCTION,
+                "main",
+                values,
+                null,
+                member,
+                sent,
+                sent,
+                doneMillis * MILLI,
+                outcome,
+                null,
+                words[0],
+                null));
+    }
+
     /** Adds a doubt about the run's files. */
     public EvidenceBuilder doubt(String doubt) {
         doubts.add(doubt);
@@ -279,7 +343,7 @@ public final class EvidenceBuilder {
         List<StatusSample> ordered = samples.stream()
                 .sorted(java.util.Comparator.comparingLong(StatusSample::askedNanos))
                 .toList();
-        return new Evidence(facts, journal, ops, found, ordered, doubts);
+        return new Evidence(facts, journal, ops, found, ordered, doubts, List.of(), nodeEvents);
     }
 
     private LogPosition stamp(String endpoint) {

@@ -109,7 +109,8 @@ class ReporterTest {
                         "linearizable",
                         "elections",
                         "fault-effective",
-                        "redundancy-returns");
+                        "redundancy-returns",
+                        "service-returns");
         assertThat(findings.verdicts())
                 .extracting(Findings.CheckResult::verdict)
                 .containsOnly("holds");

@@ -46,7 +46,7 @@ class RunnerTest {
         assertThat(run.findings().verdicts())
                 .extracting(Findings.CheckResult::check, Findings.CheckResult::verdict)
                 .allSatisfy(pair -> assertThat(pair.toList().get(1)).isEqualTo("holds"))
-                .hasSize(6);
+                .hasSize(7);
         assertThat(run.findings().exit()).isZero();
         assertThat(run.findings().doubts()).isEmpty();
         assertThat(run.events())

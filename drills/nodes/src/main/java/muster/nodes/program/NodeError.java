@@ -9,6 +9,7 @@ public enum NodeError implements ErrorTemplate {
     INVALID_RING_SIZE(
             "--nodes {nodes} --fail {fail}: a ring has 2 to {max} nodes, of which at least one fails and one is left"),
     NO_REFERENCE_NODE("Muster has no program of its own for the workload {workload}"),
+    NO_SUCH_VARIABLE("--env: there is no variable {name}"),
     NODES_UNREACHABLE("the socket for the nodes cannot be opened: {reason}"),
     PROGRAM_FAILED("{problem}"),
     PROGRAM_IS_SOURCE("--program: {file} is source code or a folder, not a program"),

@@ -5,7 +5,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -26,8 +28,12 @@ import muster.nodes.reference.ReferenceNodes;
  * @param command the text for {@code sh}
  * @param label its name in a report, without the user's folders
  * @param files what it must be able to read
+ * @param environment all of its variables
  */
-public record NodeProgram(String command, String label, List<Path> files) {
+public record NodeProgram(String command, String label, List<Path> files, Map<String, String> environment) {
+    /** What a program gets of the user's environment, where tokens and passwords often are. */
+    private static final List<String> INHERITED = List.of("PATH", "HOME", "TZ");
+
     private static final Pattern PIECE =
             Pattern.compile("[^\\s'\"\\\\]++|'([^']*+)'|\"((?:\\\\.|[^\"\\\\])*+)\"|\\\\(.)");
     private static final Pattern WORD = Pattern.compile("(?:" + PIECE.pattern() + ")++");
@@ -35,6 +41,42 @@ public record NodeProgram(String command, String label, List<Path> files) {
 
     public NodeProgram {
         files = List.copyOf(files);
+        environment = Map.copyOf(environment);
+    }
+
+    /** Creates a program with the smallest environment. */
+    public NodeProgram(String command, String label, List<Path> files) {
+        this(command, label, files, Map.of("PATH", "/usr/local/bin:/usr/bin:/bin", "LANG", "C.UTF-8"));
+    }
+
+    /**
+     * Returns a copy with a few of the user's variables, and with those that the user has added.
+     *
+     * @param own the user's environment
+     * @param added {@code NAME=VALUE}, or the {@code NAME} of one of the user's
+     * @throws UserException if one is neither
+     */
+    public NodeProgram inheriting(Map<String, String> own, List<String> added) {
+        Map<String, String> all = new HashMap<>(environment);
+        INHERITED.stream()
+                .filter(own::containsKey)
+                .forEach(name -> all.put(name, Objects.requireNonNull(own.get(name))));
+        for (String each : added) {
+            String[] parts = each.split("=", 2);
+            String value = parts.length > 1 ? parts[1] : own.get(each);
+            if (value == null || !ASSIGNMENT.matcher(parts[0] + "=").matches()) {
+                throw UserException.usage(
+                        NodeError.NO_SUCH_VARIABLE.with(parts[0]),
+                        "give --env NAME=VALUE, or export NAME and give --env NAME");
+            }
+            all.put(parts[0], value);
+        }
+        return new NodeProgram(command, label, files, all);
+    }
+
+    /** Returns the Perl functions that end all processes of a program. */
+    public static String reaper() {
+        return ShellCommand.resource(NodeProgram.class, "node-reaper.pl").text();
     }
 
     /**

@@ -16,13 +16,15 @@ import muster.nodes.program.NodeMessage;
 import muster.nodes.program.NodeMistake;
 import muster.nodes.program.NodeProgram;
 
-/** One process of a ring's program, which is asked for one key at a time. It runs as the user, like any other command. */
+/** One process of a ring's program, which is asked for one key at a time. It runs as the user. */
 final class RingProcess implements AutoCloseable {
     private static final String CLIENT = "c1";
     private static final int LINE_LIMIT = 65_536;
     private static final int LAST_LINES = 8;
     private static final int LOG_LINE_LENGTH = 300;
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+
+    private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
     /** One line of its output; {@code ended} is false for text before the end of the output or the limit. */
     private record Output(String text, boolean ended) {}
@@ -37,7 +39,11 @@ final class RingProcess implements AutoCloseable {
 
     RingProcess(NodeProgram program, String node) throws IOException {
         this.node = node;
-        this.process = new ProcessBuilder("sh", "-c", program.command()).start();
+        ProcessBuilder builder = new ProcessBuilder(
+                "perl", "-e", NodeProgram.reaper() + "run_and_reap(@ARGV);", "--", "/bin/sh", "-c", program.command());
+        builder.environment().clear();
+        builder.environment().putAll(program.environment());
+        this.process = builder.start();
         this.outputReader = Thread.ofPlatform().daemon().start(this::readOutput);
         this.logReader = Thread.ofPlatform().daemon().start(this::readLog);
     }
@@ -163,8 +169,11 @@ final class RingProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.toHandle().destroyForcibly();
+        // The reaper ends every process of the program first.
+        process.toHandle().destroy();
+        process.onExit()
+                .completeOnTimeout(process, END_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .join();
         outputReader.interrupt();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.stream.IntStream;
 import muster.engine.report.RingResult;
 import muster.nodes.program.NodeProgram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RingTrialTest {
     private static RingResult trial(BiFunction<List<String>, Integer, String> owner)
@@ -63,5 +66,17 @@ class RingTrialTest {
                 .forEach((script, text) -> assertThatThrownBy(
                                 () -> new RingTrial(5, 1).run(new NodeProgram(script, "test", List.of())))
                         .hasMessageContaining(text));
+    }
+
+    @Test
+    void childInItsOwnSession_endsWithTheTrial(@TempDir Path folder) throws IOException {
+        Path pid = folder.resolve("pid");
+        String script =
+                "(setsid sleep 600 >/dev/null 2>&1 </dev/null & echo $! >'%s'); echo no message; cat".formatted(pid);
+
+        assertThatThrownBy(() -> new RingTrial(5, 1).run(new NodeProgram(script, "test", List.of())))
+                .hasMessageContaining("no message");
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())))
+                .isEmpty();
     }
 }

@@ -57,9 +57,7 @@ public record ReportView(
         if (!findings.ofClientProgram() || !findings.phases().isEmpty()) {
             sections.addAll(new FailoverSection(report).sections());
         }
-        if (!findings.ofClientProgram()) {
-            sections.addAll(new WriteSection(report).sections());
-        }
+        sections.addAll(new WriteSection(report).sections());
         if (findings.facts().kind().program() && report.evidence().faultWindow().isPresent()) {
             sections.add(messages(findings.facts().kind()));
         }

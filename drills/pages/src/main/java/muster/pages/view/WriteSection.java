@@ -22,11 +22,14 @@ final class WriteSection {
 
     List<Section> sections() {
         List<Section> sections = new ArrayList<>();
-        sections.add(new Section("writes", "Every write accounted for", accounts()));
+        if (!findings.ofClientProgram()) {
+            sections.add(new Section("writes", "Every write accounted for", accounts()));
+        }
         List<CheckResult> broken = findings.verdicts().stream()
                 .filter(checked -> !checked.witness().isEmpty())
                 .toList();
-        if (!broken.isEmpty()) {
+        // The variants show their own instances.
+        if (!broken.isEmpty() && findings.variants() == null) {
             sections.add(new Section("violation", "Evidence of the violation", violation(broken)));
         }
         return sections;
@@ -112,14 +115,19 @@ final class WriteSection {
 
     private List<PageBlock> violation(List<CheckResult> broken) {
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Paragraph("Times in the lists count from the start of the run; the injection is at %s."
-                .formatted(Quantities.moment(findings.zeroNanos()))));
+        blocks.add(new PageBlock.Paragraph("Times in the lists count from the start of the run%s."
+                .formatted(
+                        findings.fault() == null
+                                ? ""
+                                : "; the injection is at " + Quantities.moment(findings.zeroNanos()))));
         for (CheckResult checked : broken) {
             blocks.add(new PageBlock.Paragraph("%s is %s: %s"
                     .formatted(checked.check(), checked.verdict().toUpperCase(Locale.ROOT), checked.why())));
             blocks.add(new PageBlock.Lines(checked.witness()));
         }
-        blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.WITNESS));
+        if (!findings.ofClientProgram()) {
+            blocks.add(new PageBlock.PictureBlock(PageBlock.Figure.WITNESS));
+        }
         return blocks;
     }
 }

@@ -151,7 +151,8 @@ final class ReportSpans {
         SpanDraft draft = new SpanDraft(key, name, span(began.atNanos(), end));
         return switch (ended == null ? null : ended.event()) {
             case null -> draft.failed("the run did not finish");
-            case Event.StepEnded(String _, String _, String doubt, Long _) when doubt != null -> draft.failed(doubt);
+            case Event.StepEnded(String _, String _, String doubt, Long _, String _)
+            when doubt != null -> draft.failed(doubt);
             case Event.ActionFailed failed -> draft.failed(failed.why());
             case Event.ActionIncomplete left -> draft.failed(left.what());
             case Event _ -> draft;

@@ -48,6 +48,7 @@ public record ClockGrows() implements WorkloadCheck {
         List<FaultPeriod> faults = FaultPeriod.of(evidence);
         Map<String, Deque<NodeEvent.Sent>> recent = new HashMap<>();
         Map<String, NodeEvent.Sent> settled = new HashMap<>();
+        long compared = 0;
         for (NodeEvent.Sent sent : messages) {
             Optional<LogicalTime> clock = LogicalTime.of(sent);
             if (clock.isEmpty()) {
@@ -63,9 +64,11 @@ public record ClockGrows() implements WorkloadCheck {
             }
             own.add(sent);
             NodeEvent.Sent earlier = settled.get(sent.node());
-            if (earlier != null
-                    && !clock.get().after(LogicalTime.of(earlier).orElseThrow())
-                    && !paused(faults, sent.node(), earlier.atNanos(), sent.atNanos())) {
+            if (earlier == null || paused(faults, sent.node(), earlier.atNanos(), sent.atNanos())) {
+                continue;
+            }
+            compared++;
+            if (!clock.get().after(LogicalTime.of(earlier).orElseThrow())) {
                 return new Verdict.Broken(
                         "%s after %s"
                                 .formatted(
@@ -75,6 +78,11 @@ public record ClockGrows() implements WorkloadCheck {
                                 .formatted(sent.node()),
                         List.of(describe(earlier), describe(sent)));
             }
+        }
+        if (compared == 0) {
+            return new Verdict.Undecided(
+                    "not measured",
+                    "No node sent two messages at least 0.5 s apart, so no clock could be compared. Send on a timer.");
         }
         return trace.complete(new Verdict.Holds(
                 Quantities.count(messages.size(), "message"), "Each message has a clock, and each node's clock grew."));

@@ -2,9 +2,13 @@ package muster.engine.check.node;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.IncompleteRun;
@@ -18,18 +22,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leader appears, and another one follows in time whenever a fault takes the leader and leaves a majority. A fault within another one is
- * not judged.
+ * not judged, nor the time after the record of messages ends.
  */
 public record LeaderElected(Duration within) implements WorkloadCheck {
 
     /** This many terms without a winner are no bad luck. */
     private static final int FRUITLESS_TERMS = 5;
 
-    /** A fault that took the leader, and the leader that followed; null if none did while it lasted. */
+    /** A fault that took the leader, and the leader that followed; null if none did while it was watched. */
     private record Succession(
-            FaultPeriod fault, LeaderClaim old, @Nullable LeaderClaim next) {
+            FaultPeriod fault,
+            long watchedUntilNanos,
+            LeaderClaim old,
+            @Nullable LeaderClaim next) {
         long nanos() {
-            return (next == null ? fault.untilNanos() : next.atNanos()) - fault.fromNanos();
+            return (next == null ? watchedUntilNanos : next.atNanos()) - fault.fromNanos();
         }
 
         String describe() {
@@ -38,7 +45,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
                             fault.describe(),
                             old.term(),
                             next == null
-                                    ? "no other node led in the %s that it lasted".formatted(Quantities.length(nanos()))
+                                    ? "no other node led within %s".formatted(Quantities.length(nanos()))
                                     : "%s led in term %d after %s"
                                             .formatted(next.node(), next.term(), Quantities.length(nanos())));
         }
@@ -78,7 +85,9 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
         }
         if (all.isEmpty() || all.stream().anyMatch(each -> each.next() == null)) {
             return new Verdict.Undecided(
-                    "not measured", "A leader appeared, but no fault took it for as long as an election may take.");
+                    "not measured",
+                    trace.flood()
+                            .orElse("A leader appeared, but no fault took it for as long as an election may take."));
         }
         LongSummaryStatistics times = all.stream().mapToLong(Succession::nanos).summaryStatistics();
         String range = all.size() == 1
@@ -110,9 +119,11 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
     private static List<Succession> successions(Evidence evidence, NodeTrace trace) {
         List<LeaderClaim> claims = trace.claims();
         int voters = trace.nodes().size();
+        long known = trace.knownUntilNanos();
         List<Succession> all = new ArrayList<>();
         for (FaultPeriod fault : FaultPeriod.of(evidence)) {
             if (fault.nested()
+                    || fault.fromNanos() >= known
                     || !fault.removesMembers()
                     || !new Quorum(voters, voters - fault.members().size()).held()) {
                 continue;
@@ -123,6 +134,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
                     .filter(old -> fault.members().contains(old.node()))
                     .ifPresent(old -> all.add(new Succession(
                             fault,
+                            Math.min(fault.untilNanos(), known),
                             old,
                             claims.stream()
                                     .filter(claim -> claim.atNanos() >= fault.fromNanos()
@@ -134,7 +146,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
         return all;
     }
 
-    private static Verdict neverLed(Evidence evidence, NodeTrace trace) {
+    private Verdict neverLed(Evidence evidence, NodeTrace trace) {
         if (IncompleteRun.why(evidence).isPresent()
                 || trace.of(NodeEvent.Failed.class).findAny().isPresent()) {
             return NodeTrace.noLeader();
@@ -151,8 +163,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
                 .distinct()
                 .limit(8)
                 .collect(Collectors.joining(", "));
-        long terms = trace.of(NodeEvent.Sent.class)
-                .filter(sent -> sent.meaning() == NodeEvent.Meaning.ASKS_VOTE)
+        long terms = trace.voteRequests().stream()
                 .map(NodeEvent.Sent::term)
                 .distinct()
                 .count();
@@ -164,10 +175,62 @@ public record LeaderElected(Duration within) implements WorkloadCheck {
                             .formatted(terms),
                     List.of("types of message: " + types));
         }
+        Optional<Verdict> abandoned = abandonedElection(trace);
+        if (abandoned.isPresent()) {
+            return abandoned.get();
+        }
         return new Verdict.Undecided(
                 "not measured",
                 ("No node showed that it leads; the types of message were: %s. Let the leader send append_entries"
                                 + " or heartbeat with an integer \"term\", name its type with --leader-message, or write \"muster: leader term=3\" to stderr.")
                         .formatted(types));
+    }
+
+    /**
+     * Finds a last election that nobody won. Votes may be in a form that Muster does not read, so that needs proof: too many nodes stood, or
+     * all fell silent, which a leader does not.
+     */
+    private Optional<Verdict> abandonedElection(NodeTrace trace) {
+        List<NodeEvent.Sent> requests = trace.voteRequests();
+        if (requests.isEmpty()) {
+            return Optional.empty();
+        }
+        long term = requests.stream()
+                .mapToLong(sent -> Objects.requireNonNull(sent.term()))
+                .max()
+                .orElseThrow();
+        Map<String, Long> stood = requests.stream()
+                .filter(sent -> Objects.equals(sent.term(), term))
+                .collect(Collectors.toMap(NodeEvent::node, NodeEvent::atNanos, Math::min, TreeMap::new));
+        int voters = trace.nodes().size();
+        boolean won = trace.votes().stream()
+                .filter(vote -> Objects.equals(vote.term(), term))
+                .collect(Collectors.groupingBy(
+                        NodeEvent.Sent::to, Collectors.mapping(NodeEvent::node, Collectors.toSet())))
+                .values()
+                .stream()
+                .anyMatch(others -> new Quorum(voters, others.size() + 1).held());
+        boolean split = !new Quorum(voters, voters - stood.size() + 1).held();
+        long waited = trace.knownUntilNanos() - Collections.max(stood.values());
+        boolean silent = trace.betweenNodes().stream()
+                .allMatch(sent -> sent.atNanos() < trace.knownUntilNanos() - within.toNanos());
+        if (won || waited <= within.toNanos() || !(split || silent)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Verdict.Broken(
+                "no leader",
+                ("%s stood for election in term %d, %s, and nobody stood again in %s. A candidate whose timeout"
+                                + " runs out must raise its term and stand again, after a random time.")
+                        .formatted(
+                                stood.size() == voters
+                                        ? "All %d nodes".formatted(voters)
+                                        : Quantities.count(stood.size(), "node"),
+                                term,
+                                split ? "nobody won" : "nobody took the lead",
+                                Quantities.length(waited)),
+                stood.entrySet().stream()
+                        .map(node -> "%s stands in term %d at %s"
+                                .formatted(node.getKey(), term, Quantities.moment(node.getValue())))
+                        .toList()));
     }
 }

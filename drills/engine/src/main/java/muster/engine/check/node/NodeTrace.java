@@ -1,33 +1,38 @@
 package muster.engine.check.node;
 
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.IncompleteRun;
+import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.Member;
 import muster.engine.history.NodeEvent;
+import org.jspecify.annotations.Nullable;
 
 /** The events of a program's nodes in the order of time, with the queries that several checks and pages share. */
 public final class NodeTrace {
     private static final long SECOND = 1_000_000_000;
+
+    /** Without clients, more messages than this from each node to each other one come from no timer. */
+    private static final int FLOOD_PER_SECOND = 100;
 
     private final Evidence evidence;
     private final List<NodeEvent> events;
 
     public NodeTrace(Evidence evidence) {
         this.evidence = evidence;
-        this.events = evidence.nodeEvents().stream()
-                .sorted(Comparator.comparingLong(NodeEvent::atNanos))
-                .toList();
+        this.events = evidence.nodeEvents();
     }
 
     /** Identifies a message. */
@@ -79,7 +84,10 @@ public final class NodeTrace {
     public long lostInFaults() {
         Map<MessageId, NodeEvent.Received> deliveries = deliveries();
         List<FaultPeriod> faults = FaultPeriod.of(evidence);
+        // The arrival of a message that was under way when the record ended is not known.
+        long known = of(NodeEvent.Truncated.class).findAny().isPresent() ? knownUntilNanos() - SECOND : Long.MAX_VALUE;
         return betweenNodes().stream()
+                .filter(sent -> sent.atNanos() < known)
                 .filter(sent -> !deliveries.containsKey(MessageId.of(sent)))
                 .filter(sent -> faults.stream().anyMatch(fault -> fault.overlaps(sent.atNanos(), sent.atNanos())))
                 .count();
@@ -88,24 +96,56 @@ public final class NodeTrace {
     /** Returns the leaders in the order in which they appeared. */
     public List<LeaderClaim> claims() {
         Map<String, Long> started = new HashMap<>();
-        Map<LeaderClaim, LeaderClaim> first = new LinkedHashMap<>();
+        Map<String, Set<Long>> led = new HashMap<>();
+        List<LeaderClaim> claims = new ArrayList<>();
         for (NodeEvent event : events) {
             if (event instanceof NodeEvent.Started) {
                 started.put(event.node(), event.atNanos());
+                led.remove(event.node());
             }
             Long term = switch (event) {
                 case NodeEvent.Announced announced -> (Long) announced.term();
                 case NodeEvent.Sent sent when sent.meaning() == NodeEvent.Meaning.LEADS -> sent.term();
                 default -> null;
             };
-            if (term != null) {
-                long start = started.getOrDefault(event.node(), Long.MIN_VALUE);
-                first.putIfAbsent(
-                        new LeaderClaim(event.node(), term, 0, start),
-                        new LeaderClaim(event.node(), term, event.atNanos(), start));
+            if (term != null
+                    && led.computeIfAbsent(event.node(), _ -> new HashSet<>()).add(term)) {
+                claims.add(new LeaderClaim(
+                        event.node(), term, event.atNanos(), started.getOrDefault(event.node(), Long.MIN_VALUE)));
             }
         }
-        return List.copyOf(first.values());
+        return claims;
+    }
+
+    /** Returns the votes that answer a request which had reached the voter. Any other may belong to a pre-vote. */
+    public List<NodeEvent.Sent> votes() {
+        record Request(
+                String candidate, String voter, @Nullable Long term) {}
+        Map<MessageId, NodeEvent.Sent> open = new HashMap<>();
+        Set<Request> arrived = new HashSet<>();
+        List<NodeEvent.Sent> votes = new ArrayList<>();
+        for (NodeEvent event : events) {
+            if (event instanceof NodeEvent.Sent sent && sent.meaning() == NodeEvent.Meaning.ASKS_VOTE) {
+                open.put(MessageId.of(sent), sent);
+            } else if (event instanceof NodeEvent.Received received) {
+                NodeEvent.Sent request = open.get(MessageId.of(received));
+                if (request != null) {
+                    arrived.add(new Request(request.node(), received.node(), request.term()));
+                }
+            } else if (event instanceof NodeEvent.Sent sent
+                    && sent.meaning() == NodeEvent.Meaning.GRANTS_VOTE
+                    && arrived.contains(new Request(sent.to(), sent.node(), sent.term()))) {
+                votes.add(sent);
+            }
+        }
+        return votes;
+    }
+
+    /** Returns the requests for votes. */
+    public List<NodeEvent.Sent> voteRequests() {
+        return of(NodeEvent.Sent.class)
+                .filter(sent -> sent.meaning() == NodeEvent.Meaning.ASKS_VOTE)
+                .toList();
     }
 
     /** Returns the starts of nodes that had run before. */
@@ -138,13 +178,50 @@ public final class NodeTrace {
                 .toList();
     }
 
+    /** Returns the time until which every message is known: the end of the run, unless the nodes sent too many. */
+    public long knownUntilNanos() {
+        return of(NodeEvent.Truncated.class)
+                .mapToLong(NodeEvent::atNanos)
+                .findFirst()
+                .orElseGet(() -> evidence.journal().getLast().atNanos());
+    }
+
+    /** Names the most frequent message in a sentence, if the nodes sent more than Muster records, or than any timer explains. */
+    public Optional<String> flood() {
+        List<NodeEvent.Sent> sent = of(NodeEvent.Sent.class).toList();
+        if (sent.isEmpty()) {
+            return Optional.empty();
+        }
+        long nanos = Math.max(SECOND, sent.getLast().atNanos() - sent.getFirst().atNanos());
+        boolean truncated = of(NodeEvent.Truncated.class).findAny().isPresent();
+        double perLink = (double) sent.size() * SECOND / nanos / nodes().size() / nodes().size();
+        if (!truncated && (perLink < FLOOD_PER_SECOND || !evidence.ops().isEmpty())) {
+            return Optional.empty();
+        }
+        Map.Entry<String, Long> most = Collections.max(
+                sent.stream()
+                        .collect(Collectors.groupingBy(NodeEvent.Sent::type, TreeMap::new, Collectors.counting()))
+                        .entrySet(),
+                Map.Entry.comparingByValue());
+        return Optional.of(
+                "The nodes flood each other: they sent %s of type \"%s\" in %s%s. Send on a timer, not in a loop."
+                        .formatted(
+                                Quantities.count(most.getValue(), "message"),
+                                most.getKey(),
+                                Quantities.length(nanos),
+                                truncated
+                                        ? ", and Muster records none after " + Quantities.moment(knownUntilNanos())
+                                        : ""));
+    }
+
     /** Returns the verdict; or an undecided one if it holds, but a part of the run is not known. */
     public Verdict complete(Verdict verdict) {
         if (verdict instanceof Verdict.Holds
                 && of(NodeEvent.Truncated.class).findAny().isPresent()) {
             return new Verdict.Undecided(
                     verdict.measured(),
-                    "The nodes sent more messages than Muster records. Send fewer, or use fewer nodes.");
+                    "It held until %s; the nodes sent more messages than Muster records."
+                            .formatted(Quantities.moment(knownUntilNanos())));
         }
         return IncompleteRun.judged(evidence, unlessFailed(verdict));
     }

@@ -1,11 +1,11 @@
 package muster.engine.check.node;
 
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
@@ -23,8 +23,6 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
 
     private record Vote(String candidate, long atNanos) {}
 
-    private record Candidacy(Ballot ballot, String candidate) {}
-
     @Override
     public String id() {
         return "one-leader-per-term";
@@ -40,7 +38,8 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
         NodeTrace trace = new NodeTrace(evidence);
 
         List<LeaderClaim> claims = trace.claims();
-        Optional<Verdict> twice = secondVote(trace);
+        List<NodeEvent.Sent> votes = trace.votes();
+        Optional<Verdict> twice = secondVote(trace, votes);
         Map<Long, LeaderClaim> leaders = new HashMap<>();
         for (LeaderClaim claim : claims) {
             LeaderClaim first = leaders.putIfAbsent(claim.term(), claim);
@@ -61,47 +60,43 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
                         List.of(first.describe(), claim.describe()));
             }
         }
-        long votes = trace.of(NodeEvent.Sent.class)
-                .filter(sent -> sent.meaning() == NodeEvent.Meaning.GRANTS_VOTE)
-                .count();
-        return twice.orElseGet(() -> claims.isEmpty()
-                ? NodeTrace.noLeader()
-                : trace.complete(new Verdict.Holds(
-                        "%s, %s".formatted(Quantities.count(leaders.size(), "leader"), Quantities.count(votes, "vote")),
-                        votes == 0
-                                ? "No term had two leaders. Votes were not checked: no message has vote_granted."
-                                : "No term had two leaders, and no node voted twice in a term.")));
+        return twice.orElseGet(() ->
+                claims.isEmpty() ? NodeTrace.noLeader() : trace.complete(holds(trace, leaders.size(), votes.size())));
     }
 
-    private static Optional<Verdict> secondVote(NodeTrace trace) {
-        Map<NodeTrace.MessageId, NodeEvent.Sent> messages = trace.sent();
-        Set<Candidacy> asked = new HashSet<>();
+    private static Verdict holds(NodeTrace trace, int leaders, int votes) {
+        String counted = Quantities.count(leaders, "leader");
+        if (votes > 0) {
+            return new Verdict.Holds(
+                    "%s, %s".formatted(counted, Quantities.count(votes, "vote")),
+                    "No term had two leaders, and no node voted twice in a term.");
+        }
+        String unseen = trace.voteRequests().isEmpty()
+                ? "no message is a request_vote with a term"
+                : "no answer to a request_vote has its term and vote_granted: true";
+        return new Verdict.Holds(
+                "%s; votes not checked: %s".formatted(counted, unseen),
+                "No term had two leaders. Votes were not checked: %s.".formatted(unseen));
+    }
+
+    /** A candidate votes for itself, whether it stands before or after it has voted for another node. */
+    private static Optional<Verdict> secondVote(NodeTrace trace, List<NodeEvent.Sent> granted) {
         Map<Ballot, Vote> votes = new HashMap<>();
-        Map<String, Long> started = new HashMap<>();
-        for (NodeEvent event : trace.events()) {
-            if (event instanceof NodeEvent.Started) {
-                started.put(event.node(), event.atNanos());
-            } else if (event instanceof NodeEvent.Received received) {
-                NodeEvent.Sent request = messages.get(NodeTrace.MessageId.of(received));
-                if (request != null && request.term() != null && request.meaning() == NodeEvent.Meaning.ASKS_VOTE) {
-                    asked.add(new Candidacy(new Ballot(received.node(), request.term()), received.from()));
-                }
-            } else if (event instanceof NodeEvent.Sent sent && sent.term() != null) {
-                Ballot ballot = new Ballot(sent.node(), sent.term());
-                if (sent.meaning() == NodeEvent.Meaning.ASKS_VOTE) {
-                    votes.putIfAbsent(ballot, new Vote(sent.node(), sent.atNanos()));
-                } else if (sent.meaning() == NodeEvent.Meaning.GRANTS_VOTE
-                        && asked.contains(new Candidacy(ballot, sent.to()))) {
-                    Vote second = new Vote(sent.to(), sent.atNanos());
-                    Vote first = votes.putIfAbsent(ballot, second);
-                    if (first != null && !first.candidate().equals(second.candidate())) {
-                        return Optional.of(broken(
-                                ballot,
-                                first,
-                                second,
-                                started.getOrDefault(sent.node(), Long.MIN_VALUE) > first.atNanos()));
-                    }
-                }
+        List<NodeEvent.Started> starts = trace.of(NodeEvent.Started.class).toList();
+        List<NodeEvent.Sent> all = Stream.concat(trace.voteRequests().stream(), granted.stream())
+                .sorted(Comparator.comparingLong(NodeEvent::atNanos))
+                .toList();
+        for (NodeEvent.Sent sent : all) {
+            Ballot ballot = new Ballot(sent.node(), Objects.requireNonNull(sent.term()));
+            Vote second =
+                    new Vote(sent.meaning() == NodeEvent.Meaning.ASKS_VOTE ? sent.node() : sent.to(), sent.atNanos());
+            Vote first = votes.putIfAbsent(ballot, second);
+            if (first != null && !first.candidate().equals(second.candidate())) {
+                boolean restarted = starts.stream()
+                        .anyMatch(start -> start.node().equals(sent.node())
+                                && start.atNanos() > first.atNanos()
+                                && start.atNanos() < second.atNanos());
+                return Optional.of(broken(ballot, first, second, restarted));
             }
         }
         return Optional.empty();
@@ -112,7 +107,9 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
                 "two votes in term " + ballot.term(),
                 (restarted
                                 ? "%s forgot its vote at a restart, and voted twice in term %d. Write the term and the vote to disk before you answer."
-                                : "%s voted twice in term %d. A node has one vote in each term, and a candidate has given it to itself.")
+                                : second.candidate().equals(ballot.voter())
+                                        ? "%s voted twice in term %d: it gave its vote away, and then stood itself. Raise the term before you stand for election."
+                                        : "%s voted twice in term %d. A node has one vote in each term, and a candidate has given it to itself.")
                         .formatted(ballot.voter(), ballot.term()),
                 Stream.of(first, second)
                         .map(vote -> "%s votes for %s at %s"

@@ -1,18 +1,20 @@
 package muster.engine.check.node;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import muster.engine.check.Quantities;
+import muster.engine.check.SteadyPeriod;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
-import muster.engine.history.JournalEntry;
 
-/** No new leader appears during a steady step without a fault. Undecided if the machine itself stalled just before one did. */
+/**
+ * No new leader appears during a steady step without a fault. If the nodes had not agreed on a leader before the step, its first election
+ * is needed, and the step counts from there. Undecided if the machine itself stalled just before each needless one.
+ */
 public record StableLeader() implements WorkloadCheck {
 
     /** The election that a returning node causes may still be under way at the start of a step. */
@@ -36,21 +38,32 @@ public record StableLeader() implements WorkloadCheck {
         NodeTrace trace = new NodeTrace(evidence);
 
         List<LeaderClaim> claims = trace.claims();
-        List<Interval> healthy = healthy(evidence);
         if (claims.isEmpty()) {
             return NodeTrace.noLeader();
         }
-        if (healthy.isEmpty()) {
-            return new Verdict.Undecided("not measured", "No steady step was long enough.");
+        List<Interval> healthy = new ArrayList<>();
+        Optional<String> leaderless = Optional.empty();
+        for (SteadyPeriod step : SteadyPeriod.of(evidence)) {
+            long until = Math.min(step.time().toNanos(), trace.knownUntilNanos());
+            long since = step.afterMissedWait() ? step.time().fromNanos() : Long.MIN_VALUE;
+            long elected = claims.stream()
+                    .mapToLong(LeaderClaim::atNanos)
+                    .filter(at -> at >= since)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+            long from = Math.max(step.time().fromNanos() + SETTLING_NANOS, elected);
+            if (from < until) {
+                healthy.add(new Interval(from, until));
+            } else if (step.afterMissedWait()) {
+                leaderless = Optional.of(step.step());
+            }
         }
-        List<FaultPeriod> faults = FaultPeriod.of(evidence);
-        List<Event.RedundancyMissed> missed = evidence.events(Event.RedundancyMissed.class);
+        if (healthy.isEmpty()) {
+            return new Verdict.Undecided("not measured", "No steady step had a leader for long enough.");
+        }
         List<LeaderClaim> needless = claims.stream()
-                .skip(1)
                 .filter(claim -> healthy.stream()
-                        .anyMatch(step -> claim.atNanos() >= step.fromNanos() && claim.atNanos() <= step.toNanos()))
-                .filter(claim ->
-                        missed.isEmpty() || faults.stream().noneMatch(fault -> fault.fromNanos() < claim.atNanos()))
+                        .anyMatch(step -> claim.atNanos() > step.fromNanos() && claim.atNanos() <= step.toNanos()))
                 .toList();
         String measured = "%s in %s"
                 .formatted(
@@ -58,7 +71,12 @@ public record StableLeader() implements WorkloadCheck {
                         Quantities.length(
                                 healthy.stream().mapToLong(Interval::widthNanos).sum()));
         if (needless.isEmpty()) {
-            return trace.complete(new Verdict.Holds(measured, "The leader stayed while nothing failed."));
+            return leaderless
+                    .<Verdict>map(step -> new Verdict.Undecided(
+                            measured,
+                            "The nodes agreed on no leader in step %s, so it could not be judged.".formatted(step)))
+                    .orElseGet(() ->
+                            trace.complete(new Verdict.Holds(measured, "The leader stayed while nothing failed.")));
         }
         return needless.stream().allMatch(claim -> stalledBefore(evidence, claim))
                 ? new Verdict.Undecided(
@@ -77,21 +95,5 @@ public record StableLeader() implements WorkloadCheck {
                 .anyMatch(pause -> pause.nanos() >= STALL_NANOS
                         && pause.atNanos() <= claim.atNanos()
                         && pause.atNanos() + pause.nanos() + SETTLING_NANOS >= claim.atNanos());
-    }
-
-    private static List<Interval> healthy(Evidence evidence) {
-        List<Interval> steps = new ArrayList<>();
-        Map<String, Long> begun = new HashMap<>();
-        for (JournalEntry entry : evidence.journal()) {
-            if (entry.event() instanceof Event.StepStarted step
-                    && step.name().equals("steady")
-                    && !step.step().contains(".")) {
-                begun.put(step.step(), entry.atNanos() + SETTLING_NANOS);
-            } else if (entry.event() instanceof Event.StepEnded step
-                    && begun.getOrDefault(step.step(), Long.MAX_VALUE) < entry.atNanos()) {
-                steps.add(new Interval(begun.getOrDefault(step.step(), 0L), entry.atNanos()));
-            }
-        }
-        return steps;
     }
 }

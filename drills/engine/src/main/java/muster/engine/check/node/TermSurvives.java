@@ -45,21 +45,28 @@ public record TermSurvives() implements WorkloadCheck {
                             List.of("%s sent term %d before its restart, and term %d at %s"
                                     .formatted(sent.node(), before, sent.term(), Quantities.moment(sent.atNanos()))));
                 }
-                seen += before == null ? 0 : 1;
+                // No term is lower than 0.
+                seen += before == null || before <= 0 ? 0 : 1;
             }
         }
-        return seen == 0
-                ? new Verdict.Undecided("not measured", "No node sent a term both before and after a restart.")
-                : trace.complete(new Verdict.Holds(
-                        Quantities.count(seen, "restart"),
-                        "Each node went on with its term after a restart. " + votes(trace)));
+        if (seen == 0) {
+            return new Verdict.Undecided("not measured", "No node sent a term both before and after a restart.");
+        }
+        long asked = lateRequests(trace);
+        return trace.complete(new Verdict.Holds(
+                Quantities.count(seen, "restart") + (asked == 0 ? "; votes not tested" : ""),
+                "Each node went on with its term after a restart. "
+                        + (asked == 0
+                                ? "Votes were not tested: no node had a rival in the term of its last vote."
+                                : "To test the votes, %s arrived after it."
+                                        .formatted(Quantities.count(asked, "earlier vote request")))));
     }
 
     /** A second vote is for {@link OneLeaderPerTerm} to find, which it can only if a node was asked for one. */
-    private static String votes(NodeTrace trace) {
+    private static long lateRequests(NodeTrace trace) {
         Map<NodeTrace.MessageId, NodeEvent.Sent> sent = trace.sent();
         List<NodeEvent.Started> restarts = trace.restarts();
-        long asked = trace.of(NodeEvent.Received.class)
+        return trace.of(NodeEvent.Received.class)
                 .filter(received -> restarts.stream()
                         .anyMatch(restart -> restart.node().equals(received.node())
                                 && received.sentNanos() < restart.atNanos()
@@ -67,8 +74,5 @@ public record TermSurvives() implements WorkloadCheck {
                 .map(received -> sent.get(NodeTrace.MessageId.of(received)))
                 .filter(request -> request != null && request.meaning() == NodeEvent.Meaning.ASKS_VOTE)
                 .count();
-        return asked == 0
-                ? "Votes were not tested: no node had a rival in the term of its last vote."
-                : "To test the votes, %s arrived after it.".formatted(Quantities.count(asked, "earlier vote request"));
     }
 }
