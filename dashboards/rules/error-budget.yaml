@@ -1,5 +1,6 @@
 # The share of requests that may fail, and how fast it is spent (Google SRE Workbook, "Alerting on SLOs"). For another objective change
 # slo:error_budget:ratio alone. Every endpoint of K3s serves all metrics, so one job counts, not their sum.
+# At a scrape interval above 30 s, one minute may have only one sample. irate then gives the rate between the last two.
 groups:
   - name: error-budget
     rules:
@@ -8,18 +9,26 @@ groups:
 
       - record: slo:requests:rate1m
         labels: {service: kubernetes-api}
-        expr: max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT"}[1m])))
+        expr: |
+          max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT"}[1m])
+            or irate(apiserver_request_total{verb!~"WATCH|CONNECT"}[3m])))
       - record: slo:errors:rate1m
         labels: {service: kubernetes-api}
-        expr: max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[1m]))) or vector(0)
+        expr: |
+          max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[1m])
+            or irate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[3m])))
+            or vector(0)
 
       - record: slo:requests:rate1m
         labels: {service: etcd}
-        expr: max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[1m])))
+        expr: |
+          max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[1m])
+            or irate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[3m])))
       - record: slo:errors:rate1m
         labels: {service: etcd}
         expr: |
-          max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[1m])))
+          max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[1m])
+            or irate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[3m])))
             or vector(0)
 
       # PostgreSQL does not count refused calls: each moment counts as one request, and fails unless there is exactly one primary.

@@ -28,7 +28,7 @@ groups:
           description: Only {{ $value }} voters of {{ $labels.job }} follow a leader. If one more fails, etcd loses quorum and takes no writes.
           runbook_url: https://example.com/muster/runbooks/etcd-follower-kill.md
 
-      # Longer than two scrapes: a change of the leader between them shows two.
+      # Needs a scrape at least every 30 s: a change of the leader between the scrapes of two members shows two.
       - alert: EtcdConflictingLeaders
         expr: sum by (job, cluster) (etcd_server_is_leader{job=~".*etcd.*"}) > 1
         for: 1m

@@ -24,6 +24,7 @@ groups:
       - record: postgres:replayed:bytes
         expr: pg_stat_replication_pg_current_wal_lsn_bytes - pg_stat_replication_pg_wal_lsn_diff
 
+      # Needs a scrape at least every 20 s: a switchover between the scrapes of two servers shows two.
       - alert: PostgresTwoPrimaries
         expr: postgres:primaries:count > 1
         for: 30s

@@ -11,7 +11,8 @@ spec:
         # After kill -9, a file or a Pushgateway still says that the drill is active. Then its heartbeat stands still; and no drill lasts 35 minutes.
         - alert: MusterFaultLeftOpen
           expr: |
-            muster_faults_open > 0 unless on (site) (muster_drill_active == 1 unless time() - muster_heartbeat_timestamp_seconds > 60)
+            muster_faults_open > 0 unless on (site) (muster_drill_active == 1
+                unless timestamp(muster_heartbeat_timestamp_seconds) - muster_heartbeat_timestamp_seconds > 60)
               or muster_faults_open > 0 and min_over_time(muster_faults_open[35m]) > 0 and muster_faults_open offset 35m
           for: 5m
           labels: {severity: critical}
@@ -27,6 +28,7 @@ metadata:
 spec:
   # The share of requests that may fail, and how fast it is spent (Google SRE Workbook, "Alerting on SLOs"). For another objective change
   # slo:error_budget:ratio alone. Every endpoint of K3s serves all metrics, so one job counts, not their sum.
+  # At a scrape interval above 30 s, one minute may have only one sample. irate then gives the rate between the last two.
   groups:
     - name: error-budget
       rules:
@@ -35,18 +37,26 @@ spec:
 
         - record: slo:requests:rate1m
           labels: {service: kubernetes-api}
-          expr: max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT"}[1m])))
+          expr: |
+            max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT"}[1m])
+              or irate(apiserver_request_total{verb!~"WATCH|CONNECT"}[3m])))
         - record: slo:errors:rate1m
           labels: {service: kubernetes-api}
-          expr: max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[1m]))) or vector(0)
+          expr: |
+            max(sum by (job) (rate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[1m])
+              or irate(apiserver_request_total{verb!~"WATCH|CONNECT",code=~"5.."}[3m])))
+              or vector(0)
 
         - record: slo:requests:rate1m
           labels: {service: etcd}
-          expr: max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[1m])))
+          expr: |
+            max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[1m])
+              or irate(grpc_server_handled_total{grpc_service="etcdserverpb.KV"}[3m])))
         - record: slo:errors:rate1m
           labels: {service: etcd}
           expr: |
-            max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[1m])))
+            max(sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[1m])
+              or irate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",grpc_code=~"Unknown|DeadlineExceeded|ResourceExhausted|Internal|Unavailable|DataLoss"}[3m])))
               or vector(0)
 
         # PostgreSQL does not count refused calls: each moment counts as one request, and fails unless there is exactly one primary.
@@ -112,7 +122,7 @@ spec:
             description: Only {{ $value }} voters of {{ $labels.job }} follow a leader. If one more fails, etcd loses quorum and takes no writes.
             runbook_url: https://example.com/muster/runbooks/etcd-follower-kill.md
 
-        # Longer than two scrapes: a change of the leader between them shows two.
+        # Needs a scrape at least every 30 s: a change of the leader between the scrapes of two members shows two.
         - alert: EtcdConflictingLeaders
           expr: sum by (job, cluster) (etcd_server_is_leader{job=~".*etcd.*"}) > 1
           for: 1m
@@ -164,6 +174,7 @@ spec:
         - record: postgres:replayed:bytes
           expr: pg_stat_replication_pg_current_wal_lsn_bytes - pg_stat_replication_pg_wal_lsn_diff
 
+        # Needs a scrape at least every 20 s: a switchover between the scrapes of two servers shows two.
         - alert: PostgresTwoPrimaries
           expr: postgres:primaries:count > 1
           for: 30s

@@ -4,6 +4,7 @@ kind: ScrapeConfig
 metadata:
   name: k3s-etcd
 spec:
+  scrapeInterval: 15s
   kubernetesSDConfigs:
     - role: Node
   relabelings:
@@ -31,6 +32,7 @@ spec:
       - {key: cnpg.io/poolerName, operator: DoesNotExist}
   podMetricsEndpoints:
     - port: metrics
+      interval: 15s
       relabelings:
         - sourceLabels: [__meta_kubernetes_pod_label_cnpg_io_cluster]
           targetLabel: job

@@ -60,12 +60,27 @@ class AlertsCommandTest {
         assertThat(typed.err()).isEmpty();
         assertThat(typed.exit()).isZero();
         assertThat(typed.out())
-                .containsPattern("Down +FIRES 0 s to 1\\d s after the fault\n")
-                .containsPattern("DownForLong +would fire 5 min to 5 min 1\\d s after");
+                .containsPattern("Down +FIRES 0 s to 30 s after the fault\n")
+                .containsPattern("DownForLong +would fire 5 min to 5 min 30 s after");
         assertThat(typed.out().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         assertThat(Typed.muster(folder, Map.of(), "alerts", "--rules", rules.toString(), "-o", "json")
                         .out())
                 .contains("\"alert\" : \"DownForLong\"", "\"is\" : \"fires-if-it-lasts\"");
+    }
+
+    @Test
+    void ruleThatPromtoolRefuses_endsWith64_andTheOthersAreAnswered() throws Exception {
+        Path rules = Files.writeString(folder.resolve("rules.yaml"), """
+                groups:
+                  - name: own
+                    rules:
+                      - {alert: Down, expr: up == 0}
+                      - {alert: Typo, expr: "rat(up[5m])"}
+                """);
+        Typed typed = Typed.muster(folder, Map.of(), "alerts", "--rules", rules.toString(), "--scrape-interval", "1m");
+        assertThat(typed.exit()).isEqualTo(Exit.USAGE);
+        assertThat(typed.err()).contains("rules.yaml:5: ", "unknown function");
+        assertThat(typed.out()).containsPattern("Down +FIRES .* in 3 of 10 cases");
     }
 
     @Test

@@ -54,6 +54,9 @@ import picocli.CommandLine.Option;
         })
 public final class AlertsCommand extends MusterCommand {
 
+    private static final PrometheusIntervals USUAL =
+            new PrometheusIntervals(Duration.ofSeconds(15), Duration.ofSeconds(15));
+
     @Mixin
     private RunParameter chosen = new RunParameter();
 
@@ -76,14 +79,17 @@ public final class AlertsCommand extends MusterCommand {
             description = "Job of these servers in your rules (default: etcd or postgres).")
     private @Nullable String job;
 
-    @Option(names = "--scrape-interval", paramLabel = "DURATION", description = "Scrape interval (default: 15s).")
-    private String scrape = "15s";
+    @Option(
+            names = "--scrape-interval",
+            paramLabel = "DURATION",
+            description = "Scrape interval of the job (default: 15s, or the server's).")
+    private @Nullable String scrape;
 
     @Option(
             names = "--evaluation-interval",
             paramLabel = "DURATION",
-            description = "Rule evaluation interval (default: 15s).")
-    private String evaluation = "15s";
+            description = "Rule evaluation interval (default: 15s, or the server's).")
+    private @Nullable String evaluation;
 
     @Mixin
     private OutputFlags format = new OutputFlags();
@@ -95,10 +101,8 @@ public final class AlertsCommand extends MusterCommand {
                     CliError.RULES_WITH_PROMETHEUS.with(), "muster alerts --prometheus http://127.0.0.1:9090");
         }
         RunFolder run = chosen.find(context());
-        PrometheusRules rules = server == null
-                ? new PrometheusRules(RuleSet.of(files.isEmpty() ? ownRules() : files), intervals())
-                : PrometheusRules.of(MetricsFlags.receiver("--prometheus", server, "http://127.0.0.1:9090"));
         Evidence evidence = run.evidence();
+        PrometheusRules rules = rules(evidence.facts().store());
         List<AlertFinding> findings;
         try (LiveLine line = context().liveLine()) {
             line.set(() -> "  evaluating rules on the run's metrics");
@@ -107,7 +111,7 @@ public final class AlertsCommand extends MusterCommand {
                     evidence,
                     RunMetrics.samples(RunFiles.report(context(), run, evidence), run));
         }
-        print(evidence, rules.intervals(), findings);
+        print(evidence, rules, findings);
         explain(rules.rules(), findings, evidence.facts().store());
         return rules.rules().refused().isEmpty() ? Exit.OK : Exit.USAGE;
     }
@@ -149,7 +153,7 @@ public final class AlertsCommand extends MusterCommand {
         }
     }
 
-    private void print(Evidence evidence, PrometheusIntervals intervals, List<AlertFinding> findings) {
+    private void print(Evidence evidence, PrometheusRules rules, List<AlertFinding> findings) {
         if (format.json()) {
             stdout().println(Json.writeIndented(findings));
             return;
@@ -157,17 +161,27 @@ public final class AlertsCommand extends MusterCommand {
         Duration fault = Duration.ofNanos(
                 evidence.faultWindow().map(Interval::widthNanos).orElse(0L));
         AlertsScreen screen = new AlertsScreen(terminal().outStyle());
-        stdout().print(screen.show(evidence.facts().run(), fault, intervals, findings));
+        stdout().print(screen.show(evidence.facts().run(), fault, rules, findings));
     }
 
-    private PrometheusIntervals intervals() {
-        return new PrometheusIntervals(
-                interval("--scrape-interval", scrape), interval("--evaluation-interval", evaluation));
+    private PrometheusRules rules(String store) throws IOException, InterruptedException {
+        PrometheusRules found = server == null
+                ? new PrometheusRules(RuleSet.of(files.isEmpty() ? ownRules() : files), USUAL)
+                : PrometheusRules.of(
+                        MetricsFlags.receiver("--prometheus", server, "http://127.0.0.1:9090"),
+                        job == null ? store : job);
+        return new PrometheusRules(
+                found.rules(),
+                new PrometheusIntervals(
+                        scrape == null ? found.intervals().scrape() : interval("--scrape-interval", scrape),
+                        evaluation == null
+                                ? found.intervals().evaluation()
+                                : interval("--evaluation-interval", evaluation)));
     }
 
     private Duration interval(String flag, String text) {
         return DurationFormat.parse(text)
-                .filter(length -> !length.isZero())
+                .filter(length -> length.toMillis() > 0)
                 .orElseThrow(() -> UserException.usage(
                         CliError.INVALID_DURATION.with(flag, text),
                         context().typed().with(flag, "15s").suggestion()));

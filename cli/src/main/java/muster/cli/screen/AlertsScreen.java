@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
 import muster.telemetry.alerts.AlertEvaluation;
 import muster.telemetry.alerts.AlertFinding;
-import muster.telemetry.alerts.PrometheusIntervals;
+import muster.telemetry.alerts.PrometheusRules;
 
 /** Shows which alerts a drill would have fired, and when. */
 public final class AlertsScreen {
@@ -24,14 +24,15 @@ public final class AlertsScreen {
     }
 
     /** Returns the text to print, with one line for each alert in the order of the rules. */
-    public String show(String run, Duration fault, PrometheusIntervals intervals, List<AlertFinding> findings) {
+    public String show(String run, Duration fault, PrometheusRules rules, List<AlertFinding> findings) {
         StringBuilder text = new StringBuilder();
         text.append(style.strong(run)).append('\n');
-        String how = "The fault lasted %s. Prometheus scrapes every %s and evaluates every %s."
+        String how = "The fault lasted %s. Prometheus scrapes every %s and evaluates every %s%s."
                 .formatted(
                         AlertEvaluation.length(fault),
-                        AlertEvaluation.length(intervals.scrape()),
-                        AlertEvaluation.length(intervals.evaluation()));
+                        AlertEvaluation.length(rules.intervals().scrape()),
+                        AlertEvaluation.length(rules.intervals().evaluation()),
+                        rules.hasGroupIntervals() ? ", or at the interval of a rule's group" : "");
         text.append(String.join("\n", Paragraph.wrap(how, Paragraph.COLUMNS))).append("\n\n");
         Map<String, Long> uses =
                 findings.stream().collect(Collectors.groupingBy(AlertFinding::alert, Collectors.counting()));
@@ -93,9 +94,7 @@ public final class AlertsScreen {
     }
 
     private static String of(int phases) {
-        return phases == AlertFinding.OFFSETS
-                ? ""
-                : ", at %d of %d scrape offsets".formatted(phases, AlertFinding.OFFSETS);
+        return phases == AlertFinding.OFFSETS ? "" : ", in %d of %d cases".formatted(phases, AlertFinding.OFFSETS);
     }
 
     private static String between(Duration least, Duration most) {

@@ -66,6 +66,12 @@ public sealed interface YamlNode {
             entries = List.copyOf(entries);
         }
 
+        /** True if a problem is at a position within this mapping. */
+        public boolean contains(YamlProblem problem) {
+            return problem.position().compareTo(position) >= 0
+                    && problem.position().compareTo(end) < 0;
+        }
+
         @Override
         public Optional<YamlNode> value(String key) {
             return entries.stream()

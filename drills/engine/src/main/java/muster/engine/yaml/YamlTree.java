@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -27,7 +28,7 @@ import org.snakeyaml.engine.v2.exceptions.ScannerException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Parses YAML 1.2 with mappings, lists, scalars, anchors and merge keys. Reports tags, duplicate keys, and keys that are not text. It stops at
+ * Parses YAML 1.2 with mappings, lists, scalars, anchors and merge keys. Reports tags beyond the core schema, duplicate keys, and keys that are no words. It stops at
  * once beyond 32 levels or 100 000 nodes, in which an alias counts as all that it stands for.
  */
 public final class YamlTree {
@@ -39,6 +40,7 @@ public final class YamlTree {
 
     private static final int NODE_LIMIT = 100_000;
     private static final int MESSAGE_LIMIT = 160;
+    private static final Pattern CORE_TAG = Pattern.compile("tag:yaml\\.org,2002:(str|int|float|bool|null|seq|map)");
 
     private final Iterator<Event> events;
     private final YamlProblems problems;
@@ -91,7 +93,12 @@ public final class YamlTree {
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .build();
         try {
-            return new YamlTree(new Parse(settings).parseString(text).iterator(), problems).documents();
+            return new YamlTree(
+                            new Parse(settings)
+                                    .parseString(LenientText.of(text, settings))
+                                    .iterator(),
+                            problems)
+                    .documents();
         } catch (MarkedYamlEngineException e) {
             YamlPosition position = e.getProblemMark()
                     .or(e::getContextMark)
@@ -195,13 +202,15 @@ public final class YamlTree {
             case CollectionStartEvent collection -> collection.getTag();
             default -> Optional.empty();
         };
-        tag.ifPresent(found ->
-                problems.add(position, "tags (%s) are not supported: remove it".formatted(QuotedText.of(found))));
+        tag.filter(found -> !CORE_TAG.matcher(found).matches())
+                .ifPresent(found -> problems.add(
+                        position, "tags (%s) are not supported: remove it".formatted(QuotedText.of(found))));
     }
 
     private static YamlNode scalar(ScalarEvent event, YamlPosition position) {
+        boolean text = event.getTag().map(tag -> tag.endsWith(":str")).orElse(!event.isPlain());
         return new YamlNode.Scalar(
-                position, event.getValue(), event.isPlain() ? CoreSchema.kind(event.getValue()) : YamlNode.Kind.TEXT);
+                position, event.getValue(), text ? YamlNode.Kind.TEXT : CoreSchema.kind(event.getValue()));
     }
 
     private YamlNode sequence(YamlPosition position, int depth) {
@@ -250,7 +259,8 @@ public final class YamlTree {
         if (key instanceof YamlNode.Refused) {
             return Optional.empty();
         }
-        if (!(key instanceof YamlNode.Scalar scalar) || scalar.kind() != YamlNode.Kind.TEXT) {
+        if (!(key instanceof YamlNode.Scalar scalar)
+                || (scalar.kind() != YamlNode.Kind.TEXT && scalar.kind() != YamlNode.Kind.BOOLEAN)) {
             problems.add(key.position(), "a key must precede the colon; found " + key.describe());
             return Optional.empty();
         }

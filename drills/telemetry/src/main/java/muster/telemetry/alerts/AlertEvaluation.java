@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which alerts a drill would have fired. Prometheus evaluates each expression over what the run recorded, at its real times. The answer
- * follows from the times at which the condition held; no sample is added.
+ * follows from the times at which the condition held, as the scrapes and evaluations of the operator's Prometheus would have seen them.
  */
 public final class AlertEvaluation {
 
@@ -78,7 +78,11 @@ public final class AlertEvaluation {
         String own = "," + MetricScrape.labels(Map.of("job", evidence.facts().store()));
         String theirs = request.job() == null ? own : "," + MetricScrape.labels(Map.of("job", request.job()));
         List<Rule> rules = request.rules().rules().rules();
-        try (RuleInputs inputs = RuleInputs.start(rules, samples, series -> series.replace(own, theirs))) {
+        if (rules.stream().noneMatch(Rule::alerts)) {
+            return List.of();
+        }
+        try (RuleInputs inputs = RuleInputs.start(
+                rules, samples, request.rules().intervals().scrape(), series -> series.replace(own, theirs))) {
             AlertEvaluation evaluation = new AlertEvaluation(inputs, request, evidence, faults);
             List<AlertFinding> findings = new ArrayList<>();
             for (Rule rule : rules.stream().filter(Rule::alerts).toList()) {
@@ -103,22 +107,26 @@ public final class AlertEvaluation {
                         + missing.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
                         + (missing.size() > MOST_NAMED ? ", and more" : ""));
             }
-            return evaluated(rule, new RuleWindows(rule.requireQuery().root(), inputs, beforeFault));
+            RuleSampling sampling = new RuleSampling(rule, inputs, intervals);
+            Optional<String> shortWindow = sampling.shortWindow();
+            return shortWindow.isPresent()
+                    ? new AlertFinding.Undecided(shortWindow.get(), null)
+                    : evaluated(rule, new RuleWindows(rule.requireQuery().root(), inputs, beforeFault), sampling);
         } catch (PrometheusApi.QueryFailed e) {
             return new AlertFinding.NotEvaluated("%s: %s".formatted(rule.place(), e.getMessage()));
         }
     }
 
-    private AlertFinding.Outcome evaluated(Rule rule, RuleWindows windows)
+    private AlertFinding.Outcome evaluated(Rule rule, RuleWindows windows, RuleSampling sampling)
             throws PrometheusApi.QueryFailed, InterruptedException {
-        List<PrometheusApi.ResultSeries> results =
-                inputs.evaluate(rule.requireQuery().text());
+        List<PrometheusApi.ResultSeries> results = inputs.evaluate(
+                rule.requireQuery().withWindows(selector -> sampling.window(selector, faultEnds.getFirst())));
         long valid = grid.fromMillis() + windows.needed().toMillis();
         if (valid > faultEnds.getLast()) {
             return undecided(
                     "it looks back %s, longer than the run".formatted(length(windows.needed())), windows.needed());
         }
-        List<FiringDelay.Episode> episodes = episodes(results, valid);
+        List<FiringDelay.Episode> episodes = episodes(results, valid, grid.stepMillis());
         Duration calmWindow = windows.calm().stream()
                 .map(PromExpression.Selector::range)
                 .max(Comparator.naturalOrder())
@@ -126,36 +134,92 @@ public final class AlertEvaluation {
         List<FiringDelay.Episode> later = episodes.stream()
                 .filter(episode -> episode.from() > beforeFault)
                 .toList();
-        if (episodes.stream().anyMatch(episode -> holds(episode, beforeFault))
+        if (episodes.stream().anyMatch(episode -> episode.holds(beforeFault))
                 || (later.isEmpty() && !episodes.isEmpty())) {
             // A counter that stood still for seconds may have moved within a window of hours.
             return grid.fromMillis() + calmWindow.toMillis() > faultEnds.getLast()
                     ? undecided("it looks back %s, longer than the run".formatted(length(calmWindow)), calmWindow)
                     : new AlertFinding.FiresWithoutFault();
         }
-        List<FiringDelay.Episode> fired = later.stream()
-                .filter(episode ->
-                        episode.to() - episode.from() >= rule.pending().toMillis())
-                .toList();
-        if (!fired.isEmpty()) {
-            FiringDelay delay = FiringDelay.of(rule, intervals, faultMillis, fired);
-            return new AlertFinding.Fires(delay.offsets(), delay.least(), delay.most());
+        // Scrapes at other offsets may see what those above have missed.
+        List<FiringDelay.Episode> dense = sampling.thins()
+                ? episodes(
+                        inputs.evaluate(rule.requireQuery().text()),
+                        Math.max(valid, beforeFault + 1),
+                        grid.stepMillis())
+                : later;
+        if (later.isEmpty() && dense.isEmpty()) {
+            return notFired(rule, windows, sampling, later, faultMillis);
         }
-        return notFired(rule, windows, later);
+        long begin = begin(dense.isEmpty() ? later : dense);
+        FiringDelay delay = delay(rule, sampling, later, begin, valid, false);
+        if (delay.tenths() > 0) {
+            // The end of the run is not the end of the condition.
+            if (delay.tenths() < AlertFinding.OFFSETS
+                    && wouldLast(rule, windows, sampling, grid.before(Long.MAX_VALUE))) {
+                delay = delay(rule, sampling, later, begin, valid, true);
+            }
+            return new AlertFinding.Fires(delay.tenths(), delay.least(), delay.most());
+        }
+        AlertFinding.Outcome outcome = notFired(rule, windows, sampling, later, begin);
+        boolean longEnough = later.stream()
+                .anyMatch(episode ->
+                        episode.to() - episode.from() >= rule.pending().toMillis());
+        return outcome instanceof AlertFinding.Silent && longEnough
+                ? new AlertFinding.Fires(0, delay.least(), delay.most())
+                : outcome;
     }
 
-    private AlertFinding.Outcome notFired(Rule rule, RuleWindows windows, List<FiringDelay.Episode> episodes)
+    /** @param goesOn true if an episode that holds at the end of the run has no end; otherwise, it lasts until a scrape has seen it */
+    private FiringDelay delay(
+            Rule rule, RuleSampling sampling, List<FiringDelay.Episode> later, long begin, long valid, boolean goesOn)
+            throws PrometheusApi.QueryFailed, InterruptedException {
+        long scrape = intervals.scrape().toMillis();
+        long last = grid.before(Long.MAX_VALUE);
+        return FiringDelay.of(rule, sampling.schedule(), faultMillis, begin, scraped -> {
+            List<FiringDelay.Episode> episodes = later;
+            if (sampling.thins()) {
+                long first = Math.max(valid, beforeFault + 1);
+                first += Math.floorMod(scraped - first, scrape);
+                SampleGrid scrapes =
+                        new SampleGrid(grid.zeroMillis(), first, Math.max(first, last + scrape - 1), scrape);
+                String text = rule.requireQuery().withWindows(selector -> sampling.window(selector, scraped));
+                episodes = episodes(inputs.evaluate(text, scrapes), first, scrape);
+            }
+            return episodes.stream()
+                    .map(episode -> episode.to() <= last
+                            ? episode
+                            : new FiringDelay.Episode(
+                                    episode.series(),
+                                    episode.from(),
+                                    goesOn ? FiringDelay.NEVER : Math.max(episode.to(), episode.from() + scrape)))
+                    .toList();
+        });
+    }
+
+    private static long begin(List<FiringDelay.Episode> episodes) {
+        return episodes.stream().mapToLong(FiringDelay.Episode::from).min().orElseThrow();
+    }
+
+    /** @param earliest when the condition first held with all samples */
+    private AlertFinding.Outcome notFired(
+            Rule rule, RuleWindows windows, RuleSampling sampling, List<FiringDelay.Episode> episodes, long earliest)
             throws PrometheusApi.QueryFailed, InterruptedException {
         for (long end : faultEnds) {
-            for (FiringDelay.Episode episode : episodes) {
-                if (holds(episode, end) && wouldLast(rule, windows, end)) {
-                    FiringDelay delay = FiringDelay.of(
-                            rule,
-                            intervals,
-                            faultMillis,
-                            List.of(new FiringDelay.Episode(episode.from(), Long.MAX_VALUE)));
-                    return new AlertFinding.FiresIfItLasts(delay.offsets(), delay.least(), delay.most());
-                }
+            List<FiringDelay.Episode> open =
+                    episodes.stream().filter(episode -> episode.holds(end)).toList();
+            if (!open.isEmpty() && wouldLast(rule, windows, sampling, end)) {
+                // A thinned window shows the fault up to one scrape late.
+                long begin = sampling.thins()
+                        ? Math.clamp(earliest, begin(open) - intervals.scrape().toMillis(), begin(open))
+                        : begin(open);
+                FiringDelay delay = FiringDelay.of(
+                        rule,
+                        sampling.schedule(),
+                        faultMillis,
+                        begin,
+                        _ -> List.of(new FiringDelay.Episode(0, begin, FiringDelay.NEVER)));
+                return new AlertFinding.FiresIfItLasts(delay.tenths(), delay.least(), delay.most());
             }
         }
         long end = faultEnds.getFirst();
@@ -167,7 +231,7 @@ public final class AlertEvaluation {
             }
         }
         long last = grid.before(Long.MAX_VALUE);
-        if (episodes.stream().anyMatch(episode -> holds(episode, last)) && wouldLast(rule, windows, last)) {
+        if (episodes.stream().anyMatch(episode -> episode.holds(last)) && wouldLast(rule, windows, sampling, last)) {
             return new AlertFinding.Undecided(
                     "it became true after the fault, and the run ended within its \"for\"", null);
         }
@@ -180,13 +244,14 @@ public final class AlertEvaluation {
     }
 
     /** False if the condition holds only because of an event that leaves a window before {@code for} has passed. */
-    private boolean wouldLast(Rule rule, RuleWindows windows, long end)
+    private boolean wouldLast(Rule rule, RuleWindows windows, RuleSampling sampling, long end)
             throws PrometheusApi.QueryFailed, InterruptedException {
         String recent = rule.requireQuery()
-                .withRanges(selector ->
+                .withWindows(selector ->
                         windows.calm().contains(selector) && selector.range().compareTo(rule.pending()) < 0
-                                ? Duration.ofMillis(Math.min(selector.range().toMillis(), lastThird(end)))
-                                : selector.range());
+                                ? PromQuery.window(Duration.ofMillis(
+                                        Math.min(selector.range().toMillis(), lastThird(end))))
+                                : sampling.window(selector, end));
         return inputs.holdsAt(recent, end);
     }
 
@@ -199,23 +264,19 @@ public final class AlertEvaluation {
                 why, longerRun.apply(window.plus(MARGIN)).orElse(null));
     }
 
-    private List<FiringDelay.Episode> episodes(List<PrometheusApi.ResultSeries> results, long valid) {
+    /** Returns the episodes from a time on, by their series and then by their time. */
+    private static List<FiringDelay.Episode> episodes(List<PrometheusApi.ResultSeries> results, long valid, long step) {
         List<FiringDelay.Episode> episodes = new ArrayList<>();
-        for (PrometheusApi.ResultSeries series : results) {
+        for (int series = 0; series < results.size(); series++) {
             int first = episodes.size();
-            for (long at : series.values().tailMap(valid).keySet()) {
+            for (long at : results.get(series).values().tailMap(valid).keySet()) {
                 boolean continues =
                         episodes.size() > first && episodes.getLast().to() == at;
                 episodes.add(new FiringDelay.Episode(
-                        continues ? episodes.removeLast().from() : at, at + grid.stepMillis()));
+                        series, continues ? episodes.removeLast().from() : at, at + step));
             }
         }
-        episodes.sort(Comparator.comparingLong(FiringDelay.Episode::from));
         return episodes;
-    }
-
-    private static boolean holds(FiringDelay.Episode episode, long at) {
-        return episode.from() <= at && at < episode.to();
     }
 
     /** Formats a time in whole seconds, such as {@code 1 min 30 s}. */

@@ -19,7 +19,7 @@ public record AlertFinding(
         String place,
         @Nullable String severity) {
 
-    /** The number of offsets for the first scrape, spread evenly over the scrape interval. */
+    /** The {@code phases} of an alert that fires whenever Prometheus happens to scrape and evaluate. */
     public static final int OFFSETS = 10;
 
     /** The result for an alert. */
@@ -28,7 +28,7 @@ public record AlertFinding(
     /**
      * The condition held for the rule's {@code for}. The delay depends on when Prometheus scrapes and evaluates.
      *
-     * @param phases the number of scrape offsets with which it fired; 0 if the intervals are too long to see it
+     * @param phases in how many of ten cases it fires, by the offsets of scrapes and evaluations; 0 if the intervals are too long to see it
      * @param least the shortest time from the injection to the alert
      * @param most the longest time from the injection to the alert
      */
@@ -38,7 +38,7 @@ public record AlertFinding(
     /**
      * The condition became true by the fault, and still held when that ended before the rule's {@code for}.
      *
-     * @param phases the number of scrape offsets with which it fired
+     * @param phases as for {@link Fires}
      * @param least the shortest time from the injection to the alert
      * @param most the longest time from the injection to the alert
      */
@@ -70,7 +70,7 @@ public record AlertFinding(
     public record NotEvaluated(String why) implements Outcome {}
 
     /**
-     * The run is too short to tell.
+     * The run is too short to tell, or a window is too short for the operator's intervals.
      *
      * @param why what the run cannot show
      * @param next the command for a run that is long enough; null if there is none

@@ -46,6 +46,10 @@ final class PromQuery {
     private static final Set<String> MATCHING =
             Set.of("+", "-", "*", "/", "%", "^", "==", "!=", "<", ">", "<=", ">=", "atan2", "and");
 
+    private static final Pattern NEWER_FUNCTION = Pattern.compile("""
+            sort_by_label(_desc)?|limitk|limit_ratio|info|double_exponential_smoothing|histogram_(avg|stddev|stdvar)\
+            |(mad|first|ts_of_[a-z]+)_over_time""");
+
     /** Selectors and ranges are written back in the syntax of Prometheus 2. */
     private final List<String> tokens;
 
@@ -53,6 +57,7 @@ final class PromQuery {
     private final Map<Integer, PromExpression.Selector> ranges = new HashMap<>();
 
     private final PromExpression root;
+    private boolean version3;
     private int at;
     private int level;
 
@@ -76,17 +81,25 @@ final class PromQuery {
         return root;
     }
 
-    /** Returns the text for Prometheus. */
-    String text() {
-        return withRanges(PromExpression.Selector::range);
+    /** True if it has a quoted name, or a function that the Prometheus of Debian 12 lacks. */
+    boolean needsVersion3() {
+        return version3;
     }
 
-    /** Returns the text with other ranges of its selectors. */
-    String withRanges(Function<PromExpression.Selector, Duration> range) {
+    /** Returns the text for Prometheus. */
+    String text() {
+        return withWindows(selector -> window(selector.range()));
+    }
+
+    /** Returns the text with other texts for the ranges of its selectors. */
+    String withWindows(Function<PromExpression.Selector, String> window) {
         List<String> changed = new ArrayList<>(tokens);
-        ranges.forEach((index, selector) ->
-                changed.set(index, "[%dms]".formatted(range.apply(selector).toMillis())));
+        ranges.forEach((index, selector) -> changed.set(index, window.apply(selector)));
         return String.join(" ", changed);
+    }
+
+    static String window(Duration range) {
+        return "[%dms]".formatted(range.toMillis());
     }
 
     /** Parses a duration such as {@code 1h30m}, or a number of seconds. */
@@ -205,6 +218,7 @@ final class PromQuery {
     }
 
     private PromExpression call(String function) {
+        version3 |= NEWER_FUNCTION.matcher(function).matches();
         List<PromExpression> arguments = new ArrayList<>();
         expect("(");
         while (!accept(")")) {
@@ -224,6 +238,7 @@ final class PromQuery {
                 int first = at;
                 String label = next();
                 String plain = label.replaceAll("^[\"'`]|[\"'`]$", "");
+                version3 |= !plain.equals(label);
                 if (peek().equals(",") || peek().equals("}")) {
                     // Prometheus 3 takes a quoted name for the metric.
                     tokens.set(first, "__name__=" + label);

@@ -1,6 +1,7 @@
 package muster.telemetry.alerts;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending its {@code for}
  * @param interval how often its group is evaluated; null for Prometheus's default
  * @param queryOffset how far behind the present its group is evaluated
+ * @param position where it stands in its group
  */
 record Rule(
         boolean alerts,
@@ -25,10 +27,22 @@ record Rule(
         Duration pending,
         Map<String, String> labels,
         @Nullable Duration interval,
-        Duration queryOffset) {
+        Duration queryOffset,
+        Position position) {
+
+    static final Comparator<Rule> BY_PLACE = Comparator.comparing(Rule::place).thenComparing(Rule::name);
+
+    /** @param group identifies a group among all others */
+    record Position(String group, int index) {}
 
     static Rule invalid(boolean alerts, String name, String place, String problem) {
-        return new Rule(alerts, name, place, null, problem, Duration.ZERO, Map.of(), null, Duration.ZERO);
+        return new Rule(
+                alerts, name, place, null, problem, Duration.ZERO, Map.of(), null, Duration.ZERO, new Position("", 0));
+    }
+
+    /** True if Prometheus evaluates this rule just before another one, in one go. */
+    boolean precedes(Rule other) {
+        return position.group().equals(other.position.group()) && position.index() < other.position.index();
     }
 
     /** Returns the expression of a valid rule. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import muster.engine.yaml.QuotedText;
 import muster.engine.yaml.YamlNode;
 import muster.engine.yaml.YamlProblem;
@@ -35,22 +36,28 @@ final class RuleDocuments {
         this.problems = problems;
     }
 
-    List<Rule> rules(YamlNode document) {
+    /** Returns the mappings of a document that have the key {@code groups}, each with the kind of its manifest; empty for a rule file. */
+    static Map<YamlNode, String> owners(YamlNode document) {
+        Map<YamlNode, String> owners = new LinkedHashMap<>();
+        items(document.value("items")).forEach(item -> owners.putAll(owners(item)));
+        Stream.concat(document.value("spec").stream(), Stream.of(document))
+                .filter(owner -> owner.value("groups").isPresent())
+                .forEach(owner -> owners.put(owner, text(document, "kind").orElse("")));
+        return owners;
+    }
+
+    List<Rule> rules(YamlNode owner) {
         List<Rule> rules = new ArrayList<>();
-        items(document.value("items")).forEach(item -> rules.addAll(rules(item)));
-        document.value("spec").ifPresent(spec -> rules.addAll(rules(spec)));
-        for (YamlNode group : items(document.value("groups"))) {
-            Optional<YamlNode> listed = group.value("rules");
-            if (listed.isEmpty() || listed.get() instanceof YamlNode.Mapping) {
-                rules.add(Rule.invalid(false, "", place(group), "this group has no list \"rules\""));
+        for (YamlNode group : items(owner.value("groups"))) {
+            for (YamlNode rule : items(group.value("rules"))) {
+                rules.add(rule(rule, group, new Rule.Position(file + ":" + group.position(), rules.size())));
             }
-            items(listed).forEach(rule -> rules.add(rule(rule, group)));
         }
         return rules;
     }
 
-    private Rule rule(YamlNode rule, YamlNode group) {
-        Optional<String> recorded = text(rule, "record");
+    private Rule rule(YamlNode rule, YamlNode group, Rule.Position position) {
+        Optional<String> recorded = text(rule, "record").filter(text -> !text.isEmpty());
         String name = recorded.or(() -> text(rule, "alert")).orElse("");
         try {
             requireValid(rule, name);
@@ -67,7 +74,8 @@ final class RuleDocuments {
                     duration(rule, "for").orElse(Duration.ZERO),
                     labels,
                     duration(group, "interval").filter(Duration::isPositive).orElse(null),
-                    duration(group, "query_offset").orElse(Duration.ZERO));
+                    duration(group, "query_offset").orElse(Duration.ZERO),
+                    position);
         } catch (IllegalArgumentException e) {
             return Rule.invalid(
                     recorded.isEmpty(),
@@ -91,8 +99,7 @@ final class RuleDocuments {
             throw new IllegalArgumentException("it has neither \"alert\" nor \"record\"");
         }
         for (YamlProblem problem : problems) {
-            if (problem.position().compareTo(rule.position()) >= 0
-                    && problem.position().compareTo(mapping.end()) < 0) {
+            if (mapping.contains(problem)) {
                 throw new IllegalArgumentException(problem.text());
             }
         }
@@ -131,7 +138,7 @@ final class RuleDocuments {
                         : Optional.empty());
     }
 
-    private static List<YamlNode> items(Optional<YamlNode> list) {
+    static List<YamlNode> items(Optional<YamlNode> list) {
         return list.orElse(null) instanceof YamlNode.Sequence sequence ? sequence.items() : List.of();
     }
 }

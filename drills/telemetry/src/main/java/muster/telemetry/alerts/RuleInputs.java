@@ -69,9 +69,10 @@ final class RuleInputs implements AutoCloseable {
     /**
      * Starts the server, and evaluates the recording rules that the alerts need.
      *
+     * @param scrape for this long, the series have their first values before the run and their last ones after it, for the scrapes around it
      * @param renamed changes the labels of the run's series
      */
-    static RuleInputs start(List<Rule> rules, SampleSet samples, UnaryOperator<String> renamed)
+    static RuleInputs start(List<Rule> rules, SampleSet samples, Duration scrape, UnaryOperator<String> renamed)
             throws IOException, InterruptedException {
         RuleInputs inputs = new RuleInputs(rules, samples);
         boolean started = false;
@@ -79,7 +80,7 @@ final class RuleInputs implements AutoCloseable {
             Set<Rule> used = new LinkedHashSet<>();
             rules.stream().filter(Rule::alerts).forEach(alert -> inputs.addWithSources(alert, used));
             try (Writer out = inputs.nextFile()) {
-                samples.write(out, inputs.grid, wanted(used), renamed);
+                samples.write(out, inputs.grid.widened(scrape), wanted(used), renamed);
             }
             inputs.restart();
             used.removeIf(Rule::alerts);
@@ -100,7 +101,13 @@ final class RuleInputs implements AutoCloseable {
     /** Evaluates an expression at each time of the grid. */
     List<PrometheusApi.ResultSeries> evaluate(String expression)
             throws PrometheusApi.QueryFailed, InterruptedException {
-        return Objects.requireNonNull(api).evaluate(expression, grid.fromMillis(), grid.toMillis(), grid.stepMillis());
+        return evaluate(expression, grid);
+    }
+
+    List<PrometheusApi.ResultSeries> evaluate(String expression, SampleGrid times)
+            throws PrometheusApi.QueryFailed, InterruptedException {
+        return Objects.requireNonNull(api)
+                .evaluate(expression, times.fromMillis(), times.toMillis(), times.stepMillis());
     }
 
     /** True if an expression has a result at one time. */

@@ -12,6 +12,7 @@ public enum TelemetryError implements ErrorTemplate {
     PROGRAM_MISSING("the rules cannot be evaluated: {reason}"),
     PROMETHEUS_ENDED("Prometheus has ended: {reason}"),
     PROMETHEUS_MISSING("the program {program} is not installed"),
+    RULES_REFUSED("rules-unreadable", "{problem}; Prometheus would load no rule of this file"),
     RULES_UNREADABLE("{file} cannot be read: {reason}"),
     RULES_NOT_YAML("rules-unreadable", "{file}:{line}:{column}: {problem}");
 

@@ -1,5 +1,7 @@
 package muster.telemetry.metrics;
 
+import java.time.Duration;
+
 /**
  * Evenly spaced times within a run, in milliseconds since the epoch.
  *
@@ -14,6 +16,12 @@ public record SampleGrid(long zeroMillis, long fromMillis, long toMillis, long s
     public long before(long atNanos) {
         long at = Math.min(toMillis, millis(atNanos));
         return fromMillis + Math.floorDiv(at - fromMillis, stepMillis) * stepMillis;
+    }
+
+    /** Returns a grid that is longer at both ends, by this time or by 600 steps. */
+    public SampleGrid widened(Duration margin) {
+        long more = Math.min(600, Math.ceilDiv(margin.toMillis(), stepMillis)) * stepMillis;
+        return new SampleGrid(zeroMillis, fromMillis - more, toMillis + more, stepMillis);
     }
 
     /** Converts a moment of the run. */

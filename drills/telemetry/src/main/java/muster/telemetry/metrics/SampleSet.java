@@ -110,11 +110,13 @@ public final class SampleSet {
      * Writes samples for a Prometheus that looks back one step. A server's series has a sample at each time of the grid at which its last scrape had
      * it. OpenMetrics has no marker for the end of a series, so a longer look-back would show the last values of a dead server.
      *
+     * @param grid may begin before {@link #grid} and end after it; the series then have their first and last values
      * @param wanted selects metrics by their names
      * @param renamed changes the name and the labels of a series
      */
     public void write(Writer out, SampleGrid grid, Predicate<String> wanted, UnaryOperator<String> renamed)
             throws IOException {
+        long first = grid().fromMillis();
         for (Map.Entry<String, Samples> entry : series.entrySet()) {
             if (!wanted.test(name(entry.getKey()))) {
                 continue;
@@ -125,12 +127,12 @@ public final class SampleSet {
                 write(out, name, samples);
                 continue;
             }
-            int known = 0;
+            int known = 1;
             for (long at = grid.fromMillis(); at <= grid.toMillis(); at += grid.stepMillis()) {
                 while (known < samples.count && samples.millis[known] <= at) {
                     known++;
                 }
-                if (known > 0) {
+                if (Math.max(at, first) >= samples.millis[0]) {
                     write(out, name, samples.values[known - 1], at);
                 }
             }

@@ -154,6 +154,36 @@ public final class RunPrometheus implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the errors that {@code promtool check rules} prints for files of a folder.
+     *
+     * @throws UserException if promtool is not installed, or fails without naming a file
+     */
+    public static String checkRules(Path folder, List<String> files) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("promtool", "check", "rules")
+                .directory(folder.toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.command().addAll(files);
+        Process promtool;
+        try {
+            promtool = builder.start();
+        } catch (IOException e) {
+            throw new UserException(
+                    TelemetryError.PROGRAM_MISSING.with("the program promtool is not installed"), INSTALL, e);
+        }
+        try {
+            String errors = new String(promtool.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (promtool.waitFor() != 0 && !errors.contains("FAILED")) {
+                throw new UserException(
+                        TelemetryError.PROGRAM_MISSING.with("promtool fails: " + ForeignText.line(errors)),
+                        "promtool --version");
+            }
+            return errors;
+        } finally {
+            promtool.destroyForcibly();
+        }
+    }
+
     /** Another server may have taken the port meanwhile, so the answer must name our folder. */
     private void awaitReady(String folder) throws IOException, InterruptedException {
         long giveUp = System.nanoTime() + START_LIMIT.toNanos();

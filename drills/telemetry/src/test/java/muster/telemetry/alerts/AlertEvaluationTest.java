@@ -3,12 +3,14 @@ package muster.telemetry.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import muster.engine.report.Report;
 import muster.engine.report.SampleEvidence;
 import muster.telemetry.PrometheusServer;
 import muster.telemetry.metrics.RunMetrics;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +88,7 @@ final class AlertEvaluationTest {
                 .collect(Collectors.toMap(AlertFinding::alert, AlertFinding::outcome));
     }
 
-    private PrometheusRules rules(String text, PrometheusIntervals intervals) throws IOException {
+    private PrometheusRules rules(String text, PrometheusIntervals intervals) throws Exception {
         return new PrometheusRules(
                 RuleSet.of(List.of(Files.writeString(folder.resolve("rules.yaml"), text))), intervals);
     }
@@ -97,17 +100,25 @@ final class AlertEvaluationTest {
         assertThat(outcomes.get("AtOnce")).isInstanceOfSatisfying(AlertFinding.Fires.class, fires -> {
             assertThat(fires.phases()).isEqualTo(10);
             assertThat(fires.least()).isLessThanOrEqualTo(Duration.ofSeconds(1));
-            assertThat(fires.most()).isBetween(Duration.ofSeconds(13), Duration.ofSeconds(16));
+            assertThat(fires.most()).isBetween(Duration.ofSeconds(29), Duration.ofSeconds(31));
         });
-        assertThat(Stream.of("Chained", "DeadServerHasNoSeries", "QuotedName").map(outcomes::get))
+        assertThat(Stream.of("DeadServerHasNoSeries", "QuotedName").map(outcomes::get))
                 .containsOnly(outcomes.get("AtOnce"));
+        assertThat(outcomes.get("Chained"))
+                .as("each of two rules reads what a later one recorded")
+                .isInstanceOfSatisfying(
+                        AlertFinding.Fires.class,
+                        fires -> assertThat(fires.most()).isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61)));
+        assertThat(outcomes.get("FewRequestsLately"))
+                .extracting("why")
+                .asString()
+                .contains("rate over 3 s lacks its second sample", "at least 30 s");
         assertThat(outcomes.get("AfterAMinute"))
                 .isInstanceOfSatisfying(
                         AlertFinding.FiresIfItLasts.class,
                         fires -> assertThat(fires.least()).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(61)));
         assertThat(outcomes.get("LastingFailures")).isInstanceOf(AlertFinding.FiresIfItLasts.class);
-        assertThat(Stream.of("ManyElections", "PassingElection", "FewRequestsLately", "In1970")
-                        .map(outcomes::get))
+        assertThat(Stream.of("ManyElections", "PassingElection", "In1970").map(outcomes::get))
                 .containsOnly(new AlertFinding.Silent(List.of()));
         assertThat(Stream.of("OtherJobGone", "OtherJobAsZero").map(outcomes::get))
                 .containsOnly(new AlertFinding.NotEvaluated("no data of up{job=\"apiserver\"}"));
@@ -142,20 +153,75 @@ final class AlertEvaluationTest {
     }
 
     @Test
+    void slowScrapes_decideWhatARuleSees() throws Exception {
+        Map<String, AlertFinding.Outcome> outcomes =
+                outcomes(rules("""
+                        groups:
+                          - name: a
+                            rules:
+                              - {alert: LongerThanTheFault, expr: up == 0, for: 30s}
+                              - {alert: WasDown, expr: "min_over_time(up[5m]) == 0"}
+                              - {alert: Flaps, expr: "changes(up[5m]) > 1"}
+                              - {alert: Election, expr: "increase(elections_total[15m]) > 0", for: 30s}
+                              - {alert: OneSample, expr: "rate(failures_total[1m]) > 0"}
+                              - {alert: AtTimes, expr: "rate(failures_total[90s]) > 0"}
+                              - {alert: Fallback, expr: "(rate(failures_total[1m]) or rate(failures_total[5m])) > 0"}
+                              - {record: "failures:rate", expr: "rate(failures_total[1m])"}
+                              - {alert: Recorded, expr: "failures:rate > 0"}
+                          - name: b
+                            interval: 2m
+                            rules:
+                              - {alert: SlowGroup, expr: "increase(elections_total[15m]) > 0"}
+                        """, new PrometheusIntervals(Duration.ofSeconds(60), Duration.ofSeconds(15))), null);
+
+        assertThat(Stream.of("LongerThanTheFault", "WasDown", "Flaps").map(outcomes::get))
+                .as("one scrape in four falls into the 15 s")
+                .allSatisfy(outcome -> assertThat(outcome).extracting("phases").isEqualTo(3));
+        assertThat(((AlertFinding.Fires) Objects.requireNonNull(outcomes.get("Flaps"))).least())
+                .as("only the next scrape sees the second change")
+                .isGreaterThan(Duration.ofMinutes(1));
+        assertThat(Stream.of("Election", "Fallback", "SlowGroup").map(outcomes::get))
+                .allSatisfy(outcome -> assertThat(outcome)
+                        .isInstanceOf(AlertFinding.Fires.class)
+                        .extracting("phases")
+                        .isEqualTo(10));
+        assertThat(((AlertFinding.Fires) Objects.requireNonNull(outcomes.get("SlowGroup"))).most())
+                .isBetween(Duration.ofSeconds(180), Duration.ofSeconds(183));
+        assertThat(outcomes.get("OneSample")).extracting("why").asString().contains("lacks its second sample");
+        assertThat(outcomes.get("AtTimes")).extracting("why").asString().contains("only at times");
+        assertThat(outcomes.get("Recorded")).extracting("why").asString().startsWith("in failures:rate, rate over");
+    }
+
+    @Test
     void rules_areReadFromARunningPrometheus() throws Exception {
         Files.writeString(folder.resolve("rules.yaml"), RULES.replaceFirst(".*QuotedName.*\n", ""));
         Path data = Files.createDirectory(folder.resolve("data"));
-        try (PrometheusServer server = PrometheusServer.start(
-                folder, data, "global: {scrape_interval: 20s, evaluation_interval: 30s}\nrule_files: [rules.yaml]\n")) {
-            PrometheusRules asked = PrometheusRules.of(server.address());
+        try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                PrometheusServer server = PrometheusServer.start(folder, data, """
+                global: {scrape_interval: 20s, evaluation_interval: 30s}
+                rule_files: [rules.yaml]
+                scrape_configs:
+                  - {job_name: kube-etcd, scrape_interval: 12s}
+                  - job_name: monitor/0
+                    static_configs: [{targets: ["127.0.0.1:%d"], labels: {job: postgres, __scrape_interval__: 45s}}]
+                """.formatted(target.getLocalPort()))) {
+            PrometheusRules asked = PrometheusRules.of(server.address(), "other");
 
+            assertThat(PrometheusRules.of(server.address(), "etcd").intervals().scrape())
+                    .hasSeconds(12);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(PrometheusRules.of(server.address(), "postgres")
+                                    .intervals()
+                                    .scrape())
+                            .hasSeconds(45));
             assertThat(asked.intervals())
                     .isEqualTo(new PrometheusIntervals(Duration.ofSeconds(20), Duration.ofSeconds(30)));
             assertThat(outcomes(asked, null))
                     .hasSize(19)
                     .extractingByKey("AfterAMinute")
                     .isInstanceOf(AlertFinding.FiresIfItLasts.class);
-            assertThatThrownBy(() -> PrometheusRules.of(server.address().resolve("/below/")))
+            assertThatThrownBy(() -> PrometheusRules.of(server.address().resolve("/below/"), "etcd"))
                     .hasMessageContaining("/below/api/v1/rules with 404");
         }
     }

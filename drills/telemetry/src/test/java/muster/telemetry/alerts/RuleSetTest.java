@@ -36,7 +36,7 @@ class RuleSetTest {
     private Path folder;
 
     private List<Rule> read(String text) throws IOException {
-        return RuleSet.of(List.of(Files.writeString(folder.resolve("rules.yaml"), text)))
+        return RuleSet.unchecked(List.of(Files.writeString(folder.resolve("rules.yaml"), text)))
                 .rules();
     }
 
@@ -82,7 +82,7 @@ class RuleSetTest {
         Files.writeString(folder.resolve("large.yaml"), "#".repeat(5 << 20));
         Files.writeString(folder.resolve("kustomization.yaml"), "resources: []");
 
-        RuleSet set = RuleSet.of(List.of(folder));
+        RuleSet set = RuleSet.unchecked(List.of(folder));
 
         assertThat(set.rules()).hasSize(3);
         assertThat(set.refused().stream().map(Throwable::getMessage))
