@@ -36,12 +36,12 @@ final class ForeignKeyGraph {
                             OR EXISTS (SELECT FROM pg_catalog.pg_trigger g WHERE g.tgrelid = t.oid AND g.tgtype & 1 = 0)
                             OR (t.relowner <> p.relowner AND EXISTS (
                                 SELECT FROM pg_catalog.pg_roles r WHERE r.oid IN (t.relowner, p.relowner) AND NOT r.rolsuper))))
-                THEN pg_catalog.format('NOT EXISTS (SELECT FROM %s%I.%I AS "muster referrer" WHERE %s)',
+                THEN pg_catalog.format('NOT EXISTS (SELECT FROM %s%I.%I AS "referring row" WHERE %s)',
                     CASE c.relkind WHEN 'r' THEN 'ONLY ' END, n.nspname, c.relname, pairs.equal) END
             FROM pg_catalog.pg_constraint k
             JOIN pg_catalog.pg_class c ON c.oid = k.conrelid JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
             JOIN pg_catalog.pg_class p ON p.oid = k.confrelid JOIN pg_catalog.pg_namespace pn ON pn.oid = p.relnamespace,
-            LATERAL (SELECT pg_catalog.string_agg(pg_catalog.format('"muster referrer".%I = %I.%I.%I',
+            LATERAL (SELECT pg_catalog.string_agg(pg_catalog.format('"referring row".%I = %I.%I.%I',
                         a.attname, pn.nspname, p.relname, b.attname), ' AND ' ORDER BY a.attnum) AS equal,
                     pg_catalog.bool_and(a.attgenerated = '' AND b.attgenerated = ''
                         AND greatest(a.atttypid, b.atttypid) < 16384) AS plain
