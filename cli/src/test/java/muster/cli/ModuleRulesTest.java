@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,20 @@ class ModuleRulesTest {
                     .allSatisfy(file -> assertThat(Files.readAllLines(file).size())
                             .as(file.toString())
                             .isLessThanOrEqualTo(400));
+        }
+    }
+
+    /** The exceptions use the word for something else: the kind of a problem in a decision record, and of a finding about an alert. */
+    @Test
+    void verdictWords_areNoLiterals() throws IOException {
+        try (Stream<Path> files = projectFiles()) {
+            assertThat(files.filter(
+                            file -> file.toString().matches(".*/src/main/.*(?<!/AdrCheck|/AlertFinding)\\.java")))
+                    .hasSizeGreaterThan(600)
+                    .allSatisfy(file -> assertThat(Files.readAllLines(file))
+                            .as("%s: use VerdictKind", file)
+                            .noneMatch(Pattern.compile("\"(holds|broken|undecided)\"")
+                                    .asPredicate()));
         }
     }
 

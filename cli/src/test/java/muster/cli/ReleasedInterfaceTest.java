@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.error.Exit;
 import muster.engine.json.StoredNames;
@@ -83,7 +84,11 @@ class ReleasedInterfaceTest {
             Files.write(PINNED, pinned);
         }
 
-        assertThat(pinned.stream().filter(line -> !offered.contains(line)))
+        // A string that has become an enum is still a string.
+        Set<String> strings = offered.stream()
+                .map(line -> line.replaceFirst("=[^=]*$", " string"))
+                .collect(Collectors.toSet());
+        assertThat(pinned.stream().filter(line -> !offered.contains(line) && !strings.contains(line)))
                 .as("released, and gone; keep a field with @JsonProperty or @DeprecatedField")
                 .isEmpty();
         assertThat(offered.stream().filter(line -> !pinned.contains(line)))

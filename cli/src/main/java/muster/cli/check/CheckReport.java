@@ -2,7 +2,9 @@ package muster.cli.check;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.stream.Stream;
 import muster.checker.verdict.HistoryVerdict;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.error.Exit;
 
 /**
@@ -17,8 +19,6 @@ public record CheckReport(
     /** The name and version of this record's format. */
     public static final String SCHEMA = "muster.check/1";
 
-    private static final int BROKEN = 1;
-
     /** A file with its verdict. */
     public record CheckedFile(String file, @JsonUnwrapped HistoryVerdict result) {}
 
@@ -30,18 +30,15 @@ public record CheckReport(
         if (errors.stream().anyMatch(error -> error.exit() == Exit.USAGE)) {
             return new CheckReport(SCHEMA, "invalid", Exit.USAGE, files, errors);
         }
-        if (count(files, "broken") > 0) {
-            return new CheckReport(SCHEMA, "broken", BROKEN, files, errors);
-        }
-        return errors.isEmpty() && count(files, "undecided") == 0
-                ? new CheckReport(SCHEMA, "holds", Exit.OK, files, errors)
-                : new CheckReport(SCHEMA, "undecided", Exit.UNDECIDED, files, errors);
+        VerdictKind worst = VerdictKind.worst(Stream.concat(
+                        files.stream().map(file -> file.result().verdict()),
+                        errors.stream().map(error -> VerdictKind.UNDECIDED))
+                .toList());
+        return new CheckReport(SCHEMA, worst.toString(), worst.exit(), files, errors);
     }
 
     /** The number of files with a verdict. */
-    public static long count(List<CheckedFile> files, String verdict) {
-        return files.stream()
-                .filter(file -> file.result().verdict().equals(verdict))
-                .count();
+    public static long count(List<CheckedFile> files, VerdictKind verdict) {
+        return files.stream().filter(file -> file.result().verdict() == verdict).count();
     }
 }

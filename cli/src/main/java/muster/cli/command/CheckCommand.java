@@ -15,6 +15,7 @@ import muster.checker.model.ModelledHistory;
 import muster.checker.search.SearchBudget;
 import muster.checker.verdict.ClientTimeline;
 import muster.checker.verdict.HistoryVerdict;
+import muster.checker.verdict.VerdictKind;
 import muster.cli.check.CheckReport;
 import muster.cli.check.CheckReport.CheckedFile;
 import muster.cli.check.CheckReport.UncheckedFile;
@@ -168,9 +169,9 @@ public final class CheckCommand extends MusterCommand {
         return "\n%d files: %d hold, %d broken, %d undecided, %d not checked.\n"
                 .formatted(
                         files.size(),
-                        CheckReport.count(checked, "holds"),
-                        CheckReport.count(checked, "broken"),
-                        CheckReport.count(checked, "undecided"),
+                        CheckReport.count(checked, VerdictKind.HOLDS),
+                        CheckReport.count(checked, VerdictKind.BROKEN),
+                        CheckReport.count(checked, VerdictKind.UNDECIDED),
                         unchecked.size());
     }
 
@@ -207,7 +208,7 @@ public final class CheckCommand extends MusterCommand {
         } else if (limits.stream().anyMatch(limit -> !limit.equals("time"))) {
             notice("next: MUSTER_JAVA_OPTIONS=-Xmx%dm %s"
                     .formatted(Runtime.getRuntime().maxMemory() >> 19, typed.suggestion()));
-        } else if (html == null && files.size() == 1 && CheckReport.count(checked, "broken") == 1) {
+        } else if (html == null && files.size() == 1 && CheckReport.count(checked, VerdictKind.BROKEN) == 1) {
             notice("next: " + typed.with("--html", "check.html").suggestion());
         }
     }

@@ -1,6 +1,7 @@
 package muster.cli.screen;
 
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.report.Findings;
 import muster.engine.workload.VariantComparison;
 
@@ -92,11 +93,11 @@ public final class FindingsScreen {
         StringBuilder screen = new StringBuilder();
         String label = "  " + checked.check();
         String gap = " ".repeat(Math.max(1, 23 - label.length()));
-        String word = checked.verdict().equals("broken") ? "BROKEN" : checked.verdict();
+        String word = new Style(false).verdict(checked.verdict());
         String text = checked.measured() + (limited(checked) ? "; allowed: " + checked.allows() : "");
         String line = Paragraph.labelled(label + gap + word, 34, text);
         screen.append(line.replaceFirst(word, style.verdict(checked.verdict()))).append('\n');
-        if (!checked.verdict().equals("holds")) {
+        if (checked.verdict() != VerdictKind.HOLDS) {
             add(screen, "", checked.why());
             List<String> witness = checked.witness();
             int shown = witness.size() <= WHOLE_WITNESS ? witness.size() : WHOLE_WITNESS / 2;
@@ -110,7 +111,7 @@ public final class FindingsScreen {
 
     /** True if the allowed value must be shown: if it is a limit, or if the check does not hold. */
     private static boolean limited(Findings.CheckResult checked) {
-        return checked.allows().startsWith("at most") || !checked.verdict().equals("holds");
+        return checked.allows().startsWith("at most") || checked.verdict() != VerdictKind.HOLDS;
     }
 
     private static void phases(StringBuilder screen, Findings findings) {

@@ -82,7 +82,7 @@ public final class HistoryScreen {
         table.row(
                 brief(drill.drill(), NAME),
                 Integer.toString(drill.runs().size()),
-                newest.verdict(),
+                newest.verdict().toString(),
                 value(newest, Indicator.WRITE_OUTAGE),
                 missing(newest),
                 trend(drill));

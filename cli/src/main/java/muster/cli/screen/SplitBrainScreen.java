@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.history.ByteSize;
 import muster.postgres.reconcile.LosingNode;
 import muster.postgres.reconcile.Precondition;
@@ -99,7 +100,7 @@ public final class SplitBrainScreen {
         StringBuilder screen = new StringBuilder("\n  pg_rewind needs\n");
         for (Precondition precondition : preconditions) {
             String grade = switch (precondition.state()) {
-                case HOLDS -> "holds";
+                case HOLDS -> VerdictKind.HOLDS.toString();
                 case WILL_HOLD -> "comes";
                 case FAILS -> "FAILS";
             };
@@ -160,13 +161,10 @@ public final class SplitBrainScreen {
             Function<Path, String> shorten) {
         StringBuilder screen = new StringBuilder("\n");
         for (StandbyVerification.Proof proof : verification.proofs()) {
-            String word = switch (proof.result()) {
-                case HOLDS -> "holds";
-                case BROKEN -> "broken";
-                case UNDECIDED -> "undecided";
-            };
+            String word = proof.result().toString();
             String text = Paragraph.labelled("  " + word, COLUMN + 2, proof.name() + ": " + proof.finding());
-            screen.append(text.replaceFirst(word, style.verdict(word))).append('\n');
+            screen.append(text.replaceFirst(word, style.verdict(proof.result())))
+                    .append('\n');
         }
         screen.append('\n');
         if (salvage != null) {

@@ -1,5 +1,7 @@
 package muster.cli.screen;
 
+import muster.checker.verdict.VerdictKind;
+
 /**
  * The colors and the weight of text. They are optional: without them, the text is the same.
  *
@@ -33,11 +35,11 @@ public record Style(boolean on) {
     }
 
     /** Formats a verdict in its color. */
-    public String verdict(String word) {
-        return switch (word) {
-            case "holds" -> good("holds");
-            case "broken" -> bad("BROKEN");
-            default -> warning(word);
+    public String verdict(VerdictKind verdict) {
+        return switch (verdict) {
+            case HOLDS -> good(verdict.toString());
+            case BROKEN -> bad(verdict.name());
+            case UNDECIDED -> warning(verdict.toString());
         };
     }
 

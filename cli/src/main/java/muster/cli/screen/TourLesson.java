@@ -1,6 +1,7 @@
 package muster.cli.screen;
 
 import java.util.Optional;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.history.Prediction;
 import muster.engine.report.Findings;
 
@@ -32,7 +33,7 @@ public enum TourLesson {
     /** Returns the lesson, or why this run does not show it and how to repeat the run. */
     public String learnedFrom(Findings findings) {
         return findings.verdicts().stream()
-                .filter(check -> !check.verdict().equals("holds"))
+                .filter(check -> check.verdict() != VerdictKind.HOLDS)
                 .findFirst()
                 .map(check -> "%s is %s. %s".formatted(check.check(), check.verdict(), check.why()))
                 .or(() -> unseen(findings))

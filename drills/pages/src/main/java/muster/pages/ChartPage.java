@@ -37,7 +37,8 @@ public final class ChartPage {
                         result.share(change.needless())));
         PageTable.Builder verdicts = new PageTable.Builder(
                 "", Column.text("Check"), Column.text("Verdict"), Column.text("Measured"), Column.text("Why"));
-        result.verdicts().forEach(each -> verdicts.row(each.check(), each.verdict(), each.measured(), each.why()));
+        result.verdicts()
+                .forEach(each -> verdicts.row(each.check(), each.verdict().toString(), each.measured(), each.why()));
         write(
                 new Page(
                         "The ring of " + result.program(),

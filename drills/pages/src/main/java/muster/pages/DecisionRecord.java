@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Drill;
 import muster.engine.report.Findings;
@@ -61,8 +62,7 @@ final class DecisionRecord {
     }
 
     private static String outcome(Findings findings) {
-        boolean broken = findings.verdicts().stream()
-                .anyMatch(checked -> checked.verdict().equals("broken"));
+        boolean broken = findings.verdicts().stream().anyMatch(checked -> checked.verdict() == VerdictKind.BROKEN);
         if (broken || !findings.unrecovered().isEmpty()) {
             return "Not decided. A check is broken: fix the cause, or choose another option.";
         }
@@ -77,7 +77,7 @@ final class DecisionRecord {
             lines.add("%s %s: %s, allowed %s. %s"
                     .formatted(
                             checked.check(),
-                            checked.verdict().equals("holds") ? "holds" : "is " + checked.verdict(),
+                            (checked.verdict() == VerdictKind.HOLDS ? "" : "is ") + checked.verdict(),
                             checked.measured(),
                             checked.allows(),
                             checked.why()));

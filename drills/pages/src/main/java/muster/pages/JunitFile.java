@@ -74,13 +74,12 @@ final class JunitFile {
     private static Case judged(CheckResult checked) {
         String message = "%s: %s; allowed: %s".formatted(checked.check(), checked.measured(), checked.allows());
         String text = String.join("\n", checked.witness());
-        Problem problem =
-                new Problem(checked.verdict(), message, text.isEmpty() ? checked.why() : checked.why() + "\n" + text);
+        Problem problem = new Problem(
+                checked.verdict().toString(), message, text.isEmpty() ? checked.why() : checked.why() + "\n" + text);
         return switch (checked.verdict()) {
-            case "holds" -> Case.passed(checked.check());
-            case "broken" -> new Case(checked.check(), problem, null);
-            case "undecided" -> new Case(checked.check(), null, problem);
-            default -> throw new IllegalArgumentException("unknown verdict: " + checked.verdict());
+            case HOLDS -> Case.passed(checked.check());
+            case BROKEN -> new Case(checked.check(), problem, null);
+            case UNDECIDED -> new Case(checked.check(), null, problem);
         };
     }
 

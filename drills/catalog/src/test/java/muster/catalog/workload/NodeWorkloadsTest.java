@@ -43,7 +43,7 @@ class NodeWorkloadsTest {
         call("m2", "write", "1 3", new Outcome.Refused("error 11: no leader"));
         call("m2", "read", "1", ok(read));
 
-        assertThat(judge(new NodeRegisters(1, Duration.ofSeconds(15))).id()).isEqualTo(verdict);
+        assertThat(judge(new NodeRegisters(1, Duration.ofSeconds(15))).kind()).hasToString(verdict);
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class NodeWorkloadsTest {
         call("m1", "final-read", null, ok("[0,1]"));
         call("m2", "final-read", null, ok(read));
 
-        assertThat(judge(new NodeSet(false)).id()).isEqualTo(verdict);
+        assertThat(judge(new NodeSet(false)).kind()).hasToString(verdict);
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class NodeWorkloadsTest {
         call("m1", "final-read", null, ok("3"));
         call("m2", "final-read", null, ok(read));
 
-        assertThat(judge(new NodeCounter(false)).id()).isEqualTo(verdict);
+        assertThat(judge(new NodeCounter(false)).kind()).hasToString(verdict);
     }
 
     @Test

@@ -78,7 +78,7 @@ final class VariantCalls {
     /** Returns the verdicts of the program's checks on this history, in which the other variants did nothing. */
     List<String> verdicts() {
         return program.checks().stream()
-                .map(check -> check.evaluate(evidence.build()).id())
+                .map(check -> check.evaluate(evidence.build()).kind().toString())
                 .toList();
     }
 }

@@ -1,5 +1,8 @@
 package muster.checker.search;
 
+import java.util.Arrays;
+import java.util.function.IntToLongFunction;
+
 /** Sorts indexes by the numbers that they point to. Stable, and linear for input that is nearly sorted, as histories are. */
 public final class IndexSort {
     private static final int SHORT_RUN = 24;
@@ -10,6 +13,15 @@ public final class IndexSort {
     public static int[] sort(int[] indexes, long[] keys) {
         sort(indexes, keys, new int[indexes.length / 2 + 1], 0, indexes.length);
         return indexes;
+    }
+
+    /** Returns the indexes from 0 to {@code size - 1}, sorted by ascending key. */
+    public static int[] of(int size, IntToLongFunction key) {
+        int[] indexes = new int[size];
+        long[] keys = new long[size];
+        Arrays.setAll(indexes, index -> index);
+        Arrays.setAll(keys, key);
+        return sort(indexes, keys);
     }
 
     private static void sort(int[] indexes, long[] keys, int[] spare, int from, int to) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdict on one history.
  *
- * @param verdict holds, broken or undecided; it holds only with evidence
+ * @param verdict it holds only with evidence
  * @param sentence what was found
  * @param initial the state before the first operation
  * @param operations the number of invocations of clients
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes what was assumed or left out
  */
 public record HistoryVerdict(
-        String verdict,
+        VerdictKind verdict,
         String sentence,
         String format,
         String model,
@@ -66,7 +66,7 @@ public record HistoryVerdict(
         HistoryWording wording = new HistoryWording(history);
         List<String> notes = new ArrayList<>(history.notes());
         CheckerResult result = history.decide(budget);
-        String verdict = "holds";
+        VerdictKind verdict = VerdictKind.HOLDS;
         String sentence;
         String kind = null;
         List<Integer> witness = List.of();
@@ -82,7 +82,7 @@ public record HistoryVerdict(
                 results = evidence.results();
                 untested = keys.size();
                 if (lack != null) {
-                    verdict = "undecided";
+                    verdict = VerdictKind.UNDECIDED;
                     sentence = "Nothing in this history could have shown a violation: %s.".formatted(lack);
                 } else {
                     sentence = "%s%s %s linearizable."
@@ -96,14 +96,14 @@ public record HistoryVerdict(
                 }
             }
             case CheckerResult.Broken(Violation violation) -> {
-                verdict = "broken";
+                verdict = VerdictKind.BROKEN;
                 sentence = wording.sentence(violation);
                 kind = violation.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
                 witness = violation.witness();
                 notes.addAll(history.hints(violation, budget));
             }
             case CheckerResult.Undecided open -> {
-                verdict = "undecided";
+                verdict = VerdictKind.UNDECIDED;
                 progress =
                         new SearchProgress(open.limit().name().toLowerCase(Locale.ROOT), open.ordered(), open.calls());
                 sentence =

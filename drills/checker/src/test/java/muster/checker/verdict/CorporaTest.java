@@ -71,7 +71,8 @@ class CorporaTest {
         }
         // Knossos calls a history valid in which nothing succeeded.
         boolean succeeded = new String(bytes, StandardCharsets.ISO_8859_1).contains(":ok");
-        String expected = !sample.holds() ? "broken" : succeeded ? "holds" : "undecided";
+        VerdictKind expected =
+                !sample.holds() ? VerdictKind.BROKEN : succeeded ? VerdictKind.HOLDS : VerdictKind.UNDECIDED;
         HistoryVerdict verdict = Histories.check(bytes, ModelOptions.RECOGNIZED);
         assertThat(verdict.verdict())
                 .as("%s: %s", sample.file(), verdict.sentence())

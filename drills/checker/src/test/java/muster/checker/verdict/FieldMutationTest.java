@@ -50,7 +50,8 @@ class FieldMutationTest {
             Notation notation = pick(List.of(Notation.values()), random);
             List<Map<String, String>> events = events(keyed(histories, notation, random));
             ModelOptions options = new ModelOptions(model, null, null, false);
-            String expected = Histories.check(write(events, notation), options).verdict();
+            VerdictKind expected =
+                    Histories.check(write(events, notation), options).verdict();
             boolean reorders = mutate(events, notation, random);
             String mutated = write(events, notation);
             try {

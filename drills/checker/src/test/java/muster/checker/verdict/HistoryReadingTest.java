@@ -106,7 +106,7 @@ class HistoryReadingTest {
         String later = edn("1 invoke read nil", "1 ok read 1");
         assertThat(check(edn("0 invoke write 1", "0 info write :timed-out") + later)
                         .verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
         assertThat(check(edn("0 invoke write 1") + later).unknown()).isEqualTo(1);
         assertThat(check(edn("0 invoke write 1", "0 fail write 1") + later).violation())
                 .isEqualTo("refused-write");
@@ -228,7 +228,7 @@ class HistoryReadingTest {
         assertThat(check(STALE.repeat(2000).replace(' ', '\u2003')).operations())
                 .isEqualTo(6000);
         assertThat(check(sequential("write \"a b\"", "read \"a\u00A0b\"")).verdict())
-                .isEqualTo("broken");
+                .isEqualTo(VerdictKind.BROKEN);
         assertThat(check(sequential("write :voilà", "read :voilá")).sentence()).contains("saw :voilá");
     }
 

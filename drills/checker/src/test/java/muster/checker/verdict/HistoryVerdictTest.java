@@ -83,7 +83,7 @@ class HistoryVerdictTest {
     @Test
     void readOfNil_saysNothingUnlessItMeansUnset() {
         String history = sequential("write 1", "read 1", "read nil");
-        assertThat(check(history).verdict()).isEqualTo("holds");
+        assertThat(check(history).verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(check(history).notes()).singleElement().asString().contains("--nil unset");
         assertThat(check(history, new ModelOptions(null, null, false, false)).violation())
                 .isEqualTo("stale");
@@ -92,10 +92,10 @@ class HistoryVerdictTest {
     @Test
     void independentKeys_areSeparateRegisters() {
         String history = edn("0 invoke write [1 5]", "0 ok write [1 5]", "0 invoke read [%s nil]", "0 ok read [%s 5]");
-        assertThat(check(history.replace("%s", "1")).verdict()).isEqualTo("holds");
+        assertThat(check(history.replace("%s", "1")).verdict()).isEqualTo(VerdictKind.HOLDS);
         assertBroken(history.replace("%s", "2"), "register", "never-written", "On key 2,", 3);
         assertThat(check(history.replace("%s", "2"), initial("{2 5}")).verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
     }
 
     @Test
@@ -104,13 +104,13 @@ class HistoryVerdictTest {
                 .singleElement()
                 .asString()
                 .contains("--initial");
-        assertThat(check(sequential("read 0"), initial("0")).verdict()).isEqualTo("holds");
-        assertThat(check(sequential("read \"on\""), initial("on")).verdict()).isEqualTo("holds");
-        assertThat(check(sequential("release nil"), initial("held")).verdict()).isEqualTo("holds");
+        assertThat(check(sequential("read 0"), initial("0")).verdict()).isEqualTo(VerdictKind.HOLDS);
+        assertThat(check(sequential("read \"on\""), initial("on")).verdict()).isEqualTo(VerdictKind.HOLDS);
+        assertThat(check(sequential("release nil"), initial("held")).verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(check(sequential("add 1", "read 11"), initial("10")).verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
         assertThat(check(sequential("add 1", "read [1 2]"), initial("[2]")).verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
         assertThat(check(sequential("add 1", "read [1]"), initial("[2]")).sentence())
                 .contains("lacks 2");
         assertThatThrownBy(() -> check(sequential("add 1", "read 1"), initial("[1]")))
@@ -178,7 +178,7 @@ class HistoryVerdictTest {
         String overdrawn = sequential("read {0 5, 1 5}", TRANSFER, "read {0 -1, 1 11}");
         assertBroken(overdrawn, "bank", "negative-balance", "negative balance for account 0", 5);
         assertThat(check(overdrawn, new ModelOptions(null, null, null, true)).verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
     }
 
     @Test
@@ -188,12 +188,12 @@ class HistoryVerdictTest {
         assertBroken(start + sequential("read nil"), "bank", "nil-balance", "nil instead of the balances", 5);
         assertBroken(start + sequential("read {0 3, 1 7, 9 0}"), "bank", "unknown-account", "account 9", 1, 5);
         String sparse = sequential("read {0 10}", TRANSFER, "read {0 4, 1 6}");
-        assertThat(check(sparse).verdict()).isEqualTo("holds");
-        assertThat(check(sparse, initial("10")).verdict()).isEqualTo("holds");
+        assertThat(check(sparse).verdict()).isEqualTo(VerdictKind.HOLDS);
+        assertThat(check(sparse, initial("10")).verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(check(sparse, initial("{0 10}")).sentence()).contains("account 1, which --initial does not list");
         assertThat(check(sparse + sequential("read nil"), new ModelOptions(null, null, true, false))
                         .verdict())
-                .isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
     }
 
     @Test
@@ -212,13 +212,13 @@ class HistoryVerdictTest {
                         HistoryException.class, e -> assertThat(e.problem()).isEqualTo(HistoryProblem.SET_OR_COUNTER));
         assertThat(check(history, new ModelOptions(ModelKind.SET, null, null, false))
                         .verdict())
-                .isEqualTo("broken");
+                .isEqualTo(VerdictKind.BROKEN);
         assertThat(check(history, new ModelOptions(ModelKind.COUNTER, null, null, false))
                         .verdict())
-                .isEqualTo("undecided");
+                .isEqualTo(VerdictKind.UNDECIDED);
         assertThat(check(history, new ModelOptions(ModelKind.COUNTER, null, false, false))
                         .verdict())
-                .isEqualTo("broken");
+                .isEqualTo(VerdictKind.BROKEN);
         assertThat(check(sequential("add \"a\"", "read nil")).model()).isEqualTo("set");
     }
 
@@ -226,7 +226,7 @@ class HistoryVerdictTest {
     void broadcastAndFlatCas_areUnderstood() {
         assertBroken(sequential("broadcast 5", "read []"), "set", "missing-element", "lacks 5", 1, 3);
         String history = sequential("write [:door 1]", "cas [:door 1 2]");
-        assertThat(check(history).verdict()).isEqualTo("holds");
+        assertThat(check(history).verdict()).isEqualTo(VerdictKind.HOLDS);
         assertBroken(history + sequential("cas [:door 1 3]"), "register", "replaced-twice", "On key :door", 3, 5);
     }
 
@@ -237,7 +237,7 @@ class HistoryVerdictTest {
             String complete = sequential(reads.getLast());
             assertThat(check(stale).notes()).isEmpty();
             for (String last : List.of(complete, complete.replace("}", ", :final? true}"))) {
-                assertThat(check(stale + last).verdict()).isEqualTo("broken");
+                assertThat(check(stale + last).verdict()).isEqualTo(VerdictKind.BROKEN);
                 assertThat(check(stale + last).notes())
                         .singleElement()
                         .asString()
@@ -294,10 +294,10 @@ class HistoryVerdictTest {
         String history = sequential(TRANSFER, "read {0 4, 1 16}");
         assertThat(check(history, initial("10")))
                 .extracting(HistoryVerdict::verdict, HistoryVerdict::initial)
-                .containsExactly("holds", "{\"0\" 10, \"1\" 10}");
+                .containsExactly(VerdictKind.HOLDS, "{\"0\" 10, \"1\" 10}");
         assertThat(check(history, initial("20")))
                 .extracting(HistoryVerdict::verdict, HistoryVerdict::initial)
-                .containsExactly("holds", "total 20");
+                .containsExactly(VerdictKind.HOLDS, "total 20");
         assertThat(check(history, initial("21")).violation()).isEqualTo("wrong-total");
         assertThat(check(history, initial("{\"0\": 20, \"1\": 0}")).violation()).isEqualTo("no-order");
     }

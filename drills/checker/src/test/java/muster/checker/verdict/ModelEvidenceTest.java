@@ -17,7 +17,7 @@ class ModelEvidenceTest {
         return Histories.check(history, new ModelOptions(model, null, null, false));
     }
 
-    private static void assertAll(ModelKind model, List<String> histories, String verdict) {
+    private static void assertAll(ModelKind model, List<String> histories, VerdictKind verdict) {
         assertThat(histories).isNotEmpty().allSatisfy(history -> {
             assertThat(check(model, history).verdict()).as(history).isEqualTo(verdict);
             assertThat(check(model, withKeyField(history, 1) + withKeyField(history, 2))
@@ -31,9 +31,9 @@ class ModelEvidenceTest {
     @EnumSource
     void everyModel_holdsIsBrokenAndIsUndecided(ModelKind model) {
         ModelCases cases = ModelCases.of(model);
-        assertAll(model, cases.holds(), "holds");
-        assertAll(model, cases.broken(), "broken");
-        assertAll(model, cases.undecided(), "undecided");
+        assertAll(model, cases.holds(), VerdictKind.HOLDS);
+        assertAll(model, cases.broken(), VerdictKind.BROKEN);
+        assertAll(model, cases.undecided(), VerdictKind.UNDECIDED);
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class ModelEvidenceTest {
         for (String outcome : List.of(":fail", ":info")) {
             HistoryVerdict verdict =
                     check(model, ModelCases.of(model).holds().getFirst().replace(":ok", outcome));
-            assertThat(verdict.verdict()).isEqualTo("undecided");
+            assertThat(verdict.verdict()).isEqualTo(VerdictKind.UNDECIDED);
             assertThat(verdict.sentence()).contains("no operation succeeded");
         }
     }
@@ -54,31 +54,31 @@ class ModelEvidenceTest {
         String untested = withKeyField(cases.undecided().getFirst(), 7);
         HistoryVerdict verdict =
                 check(model, untested + withKeyField(cases.holds().getFirst(), 1));
-        assertThat(verdict.verdict()).isEqualTo("holds");
+        assertThat(verdict.verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(verdict.untestedKeys()).isEqualTo(1);
         assertThat(verdict.notes()).last().asString().contains("Not tested", "key 7");
         assertThat(check(model, untested + withKeyField(cases.broken().getFirst(), 1))
                         .verdict())
-                .isEqualTo("broken");
+                .isEqualTo(VerdictKind.BROKEN);
     }
 
     @Test
     void updateOfAnotherKey_isNoEvidence() {
         String history = withKeyField(sequential("put 1"), 1) + withKeyField(sequential("read nil"), 2);
-        assertThat(check(ModelKind.KV, history).verdict()).isEqualTo("undecided");
+        assertThat(check(ModelKind.KV, history).verdict()).isEqualTo(VerdictKind.UNDECIDED);
     }
 
     @Test
     void transactionsOfRegisters_needARead() {
         String writes = sequential("txn [[:write :x 1] [:write :y 1]]");
-        assertAll(ModelKind.KV, List.of(writes, writes + sequential("txn [[:read :x nil]]")), "undecided");
-        assertAll(ModelKind.KV, List.of(writes + sequential("txn [[:read :x 1]]")), "holds");
-        assertAll(ModelKind.KV, List.of(writes + sequential("txn [[:read :x 2]]")), "broken");
+        assertAll(ModelKind.KV, List.of(writes, writes + sequential("txn [[:read :x nil]]")), VerdictKind.UNDECIDED);
+        assertAll(ModelKind.KV, List.of(writes + sequential("txn [[:read :x 1]]")), VerdictKind.HOLDS);
+        assertAll(ModelKind.KV, List.of(writes + sequential("txn [[:read :x 2]]")), VerdictKind.BROKEN);
     }
 
     @Test
     void onlyTheNemesis_isUndecided() {
         assertThat(Histories.check(Histories.edn(":nemesis info start nil")).verdict())
-                .isEqualTo("undecided");
+                .isEqualTo(VerdictKind.UNDECIDED);
     }
 }

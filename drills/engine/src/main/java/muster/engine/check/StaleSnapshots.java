@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import muster.checker.search.IndexSort;
 import muster.checker.search.LongIntMap;
 import muster.engine.check.register.ObservedValues;
 import muster.engine.history.Balances;
 import muster.engine.history.Evidence;
-import muster.engine.history.IndexSorter;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
@@ -89,8 +89,8 @@ final class StaleSnapshots {
                 }
             }
         }
-        int[] byPosition = IndexSorter.of(positions.length, index -> positions[index]);
-        for (int place : IndexSorter.of(epochs.length, index -> epochs[byPosition[index]])) {
+        int[] byPosition = IndexSort.of(positions.length, index -> positions[index]);
+        for (int place : IndexSort.of(epochs.length, index -> epochs[byPosition[index]])) {
             if (epochs[byPosition[place]] > 0) {
                 apply(byPosition[place]);
             }
@@ -118,7 +118,7 @@ final class StaleSnapshots {
     }
 
     private Optional<Verdict> sweep(OperationList snapshots) {
-        int[] byReturn = IndexSorter.of(transfers.size(), transfers::returnNanos);
+        int[] byReturn = IndexSort.of(transfers.size(), transfers::returnNanos);
         int returned = 0;
         int stale = 0;
         List<Operation> witness = List.of();

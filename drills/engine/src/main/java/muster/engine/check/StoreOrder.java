@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import muster.checker.search.IndexSort;
 import muster.checker.search.LongIntMap;
 import muster.engine.check.register.ObservedValues;
 import muster.engine.check.register.WrittenValues;
 import muster.engine.history.Evidence;
-import muster.engine.history.IndexSorter;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
@@ -36,8 +36,8 @@ final class StoreOrder {
     private StoreOrder(OperationList calls) {
         this.calls = calls;
         writes = writes(calls);
-        bySending = IndexSorter.of(calls.size(), calls::sentNanos);
-        byReturn = IndexSorter.of(calls.size(), calls::returnNanos);
+        bySending = IndexSort.of(calls.size(), calls::sentNanos);
+        byReturn = IndexSort.of(calls.size(), calls::returnNanos);
     }
 
     /** Returns the first call that the store ordered before one that had already returned when it was sent. */

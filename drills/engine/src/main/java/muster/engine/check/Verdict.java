@@ -1,6 +1,7 @@
 package muster.engine.check;
 
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.history.Operation;
 
 /** The result of a check. A check that could not be evaluated never passes: it is {@link Undecided}. */
@@ -41,12 +42,12 @@ public sealed interface Verdict {
     /** The evidence is not sufficient for a decision. */
     record Undecided(String measured, String why) implements Verdict {}
 
-    /** The verdict's name: {@code holds}, {@code broken}, {@code undecided}. */
-    default String id() {
+    /** Which of the three it is, without its texts. */
+    default VerdictKind kind() {
         return switch (this) {
-            case Holds holds -> "holds";
-            case Broken broken -> "broken";
-            case Undecided undecided -> "undecided";
+            case Holds holds -> VerdictKind.HOLDS;
+            case Broken broken -> VerdictKind.BROKEN;
+            case Undecided undecided -> VerdictKind.UNDECIDED;
         };
     }
 }

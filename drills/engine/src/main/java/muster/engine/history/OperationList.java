@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
+import muster.checker.search.IndexSort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -255,7 +256,7 @@ public final class OperationList extends AbstractList<Operation> implements Rand
 
     /** Returns the calls sorted by ascending key. The sort is stable. */
     public OperationList sorted(IntToLongFunction number) {
-        int[] order = IndexSorter.of(size, number);
+        int[] order = IndexSort.of(size, number);
         for (int index = 0; index < size; index++) {
             order[index] = row(order[index]);
         }

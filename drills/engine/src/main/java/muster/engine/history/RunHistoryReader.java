@@ -14,6 +14,7 @@ import muster.checker.history.HistoryFormat;
 import muster.checker.history.HistoryProblem;
 import muster.checker.history.RecordedHistory;
 import muster.checker.history.ValueTable;
+import muster.checker.search.IndexSort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +85,7 @@ public final class RunHistoryReader {
     /** Adds the events in the order of their times. At equal times an invocation comes first, so that the two calls are concurrent. */
     private void add(OperationList calls) {
         int invoked = 0;
-        for (int index : IndexSorter.of(calls.size(), calls::returnNanos)) {
+        for (int index : IndexSort.of(calls.size(), calls::returnNanos)) {
             for (;
                     invoked < calls.size()
                             && (invoked <= index || calls.sentNanos(invoked) <= calls.returnNanos(index));

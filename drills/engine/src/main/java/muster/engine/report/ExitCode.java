@@ -1,6 +1,7 @@
 package muster.engine.report;
 
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.IncompleteRun;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
@@ -24,9 +25,8 @@ final class ExitCode {
         if (IncompleteRun.why(evidence).isPresent()) {
             return 3;
         }
-        if (verdicts.stream().anyMatch(judged -> judged.verdict().equals("broken"))) {
-            return 1;
-        }
-        return verdicts.stream().anyMatch(judged -> judged.verdict().equals("undecided")) ? 2 : 0;
+        return VerdictKind.worst(
+                        verdicts.stream().map(Findings.CheckResult::verdict).toList())
+                .exit();
     }
 }

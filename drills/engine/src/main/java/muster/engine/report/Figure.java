@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +28,19 @@ public record Figure(
         int count,
         long lowest,
         @Nullable Long highest,
-        String verdict,
+        Standing verdict,
         @Nullable String reason) {
-
-    /** The verdict of a figure that no check judged. */
-    public static final String MEASURED = "measured";
-
-    /** The verdict of a figure that is only a bound. */
-    public static final String UNDECIDED = "undecided";
 
     /** An interval may stand as one number if it is no wider than this part of its upper bound. */
     private static final int SHARP_PARTS = 10;
+
+    /** The verdict of the check that judged a figure, or {@code MEASURED} if none did. An undecided figure is only a bound. */
+    public enum Standing {
+        MEASURED,
+        HOLDS,
+        BROKEN,
+        UNDECIDED
+    }
 
     /** What a figure counts. */
     public enum Unit {
@@ -54,7 +57,7 @@ public record Figure(
     public static Figure between(Unit unit, long least, @Nullable Long most) {
         long from = Math.max(0, least);
         Long to = most == null ? null : (Long) Math.max(from, most);
-        return new Figure(unit, from, to, 1, from, to, MEASURED, null);
+        return new Figure(unit, from, to, 1, from, to, Standing.MEASURED, null);
     }
 
     /** Returns the figure of one run without an uncertainty of its own, such as a count. */
@@ -74,7 +77,8 @@ public record Figure(
         }
         long[] leasts = decided.stream().mapToLong(Figure::least).sorted().toArray();
         long[] mosts = decided.stream().mapToLong(Figure::upper).sorted().toArray();
-        List<String> verdicts = decided.stream().map(Figure::verdict).distinct().toList();
+        List<Standing> verdicts =
+                decided.stream().map(Figure::verdict).distinct().toList();
         return Optional.of(new Figure(
                 decided.getFirst().unit,
                 median(leasts),
@@ -82,7 +86,7 @@ public record Figure(
                 decided.size(),
                 leasts[0],
                 LongStream.of(mosts).anyMatch(most -> most == Long.MAX_VALUE) ? null : (Long) mosts[mosts.length - 1],
-                verdicts.contains("broken") ? "broken" : verdicts.getFirst(),
+                verdicts.contains(Standing.BROKEN) ? Standing.BROKEN : verdicts.getFirst(),
                 null));
     }
 
@@ -91,14 +95,14 @@ public record Figure(
     }
 
     /** Returns a copy with the verdict {@code holds} or {@code broken}. */
-    public Figure judged(String by) {
-        return new Figure(unit, least, most, count, lowest, highest, by, null);
+    public Figure judged(VerdictKind by) {
+        return new Figure(unit, least, most, count, lowest, highest, Standing.valueOf(by.name()), null);
     }
 
     /** Returns an undecided copy. It keeps one bound: the upper one if there is one, because something else may have caused the rest. */
     public Figure undecided(String why) {
         long from = most == null ? least : 0;
-        return new Figure(unit, from, most, count, from, highest, UNDECIDED, why);
+        return new Figure(unit, from, most, count, from, highest, Standing.UNDECIDED, why);
     }
 
     /** True unless the verdict is undecided. Only decided figures may be compared. */

@@ -2,6 +2,7 @@ package muster.engine.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.CheckFigures;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFacts;
@@ -80,7 +81,7 @@ public record Findings(
      * The verdict of one check.
      *
      * @param check the check's name
-     * @param verdict {@code holds}, {@code broken} or {@code undecided}
+     * @param verdict its result
      * @param measured the measured value with its uncertainty
      * @param allows what the check allows
      * @param why the explanation in one sentence
@@ -90,7 +91,7 @@ public record Findings(
      */
     public record CheckResult(
             String check,
-            String verdict,
+            VerdictKind verdict,
             String measured,
             String allows,
             String why,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Gap;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
@@ -34,9 +35,8 @@ final class Headline {
     static String ofProgram(Evidence evidence, List<Findings.CheckResult> verdicts, Optional<String> own) {
         String main = missedFault(evidence)
                 .or(() -> own)
-                .or(() -> Stream.of("broken", "holds", "undecided")
-                        .flatMap(verdict -> verdicts.stream()
-                                .filter(judged -> judged.verdict().equals(verdict)))
+                .or(() -> Stream.of(VerdictKind.BROKEN, VerdictKind.HOLDS, VerdictKind.UNDECIDED)
+                        .flatMap(verdict -> verdicts.stream().filter(judged -> judged.verdict() == verdict))
                         .map(Findings.CheckResult::why)
                         .findFirst())
                 .orElse("Nothing was checked.");
@@ -46,8 +46,7 @@ final class Headline {
     private static String qualified(String result, Evidence evidence, List<Findings.CheckResult> verdicts) {
         // A short outage is no comfort if the store never came back.
         String main = verdicts.stream()
-                .filter(judged -> judged.check().equals(ServiceReturns.ID)
-                        && judged.verdict().equals("broken"))
+                .filter(judged -> judged.check().equals(ServiceReturns.ID) && judged.verdict() == VerdictKind.BROKEN)
                 .map(Findings.CheckResult::why)
                 .filter(why -> !why.equals(result))
                 .findFirst()
@@ -58,7 +57,7 @@ final class Headline {
             return "%s. Until then: %s".formatted(capital(cut.get()), main);
         }
         String undecided = verdicts.stream()
-                .filter(judged -> judged.verdict().equals("undecided"))
+                .filter(judged -> judged.verdict() == VerdictKind.UNDECIDED)
                 .map(Findings.CheckResult::check)
                 .collect(Collectors.joining(", "));
         return undecided.isEmpty() ? main : "%s Undecided: %s.".formatted(main, undecided);
@@ -87,8 +86,7 @@ final class Headline {
                             .formatted(Quantities.count(outage.writes(), "write"));
         }
         Optional<Findings.CheckResult> inconsistent = verdicts.stream()
-                .filter(judged -> judged.check().equals("linearizable")
-                        && judged.verdict().equals("broken"))
+                .filter(judged -> judged.check().equals("linearizable") && judged.verdict() == VerdictKind.BROKEN)
                 .findFirst();
         String cost = cost(evidence, verdicts, outage, outage.gap().get());
         if (inconsistent.isPresent()) {
@@ -170,8 +168,8 @@ final class Headline {
         if (!accounting.lost().isEmpty()) {
             // Writes that a restore had to discard do not count as lost if the check of the restore holds.
             boolean restored = verdicts.stream()
-                    .anyMatch(judged -> judged.check().equals("restored-to-snapshot")
-                            && judged.verdict().equals("holds"));
+                    .anyMatch(judged ->
+                            judged.check().equals("restored-to-snapshot") && judged.verdict() == VerdictKind.HOLDS);
             parts.add(countWithVerb(accounting.lost().size(), "acknowledged write")
                     + (restored ? " discarded by the restore" : " lost"));
         }

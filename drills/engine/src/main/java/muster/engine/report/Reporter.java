@@ -166,7 +166,7 @@ public final class Reporter {
         };
         return new Findings.CheckResult(
                 check.id(),
-                verdict.id(),
+                verdict.kind(),
                 verdict.measured(),
                 allows,
                 verdict.why(),

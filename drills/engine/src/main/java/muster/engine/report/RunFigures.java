@@ -3,6 +3,7 @@ package muster.engine.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.FaultEffective;
 import muster.engine.history.Interval;
 import muster.engine.history.Prediction;
@@ -146,7 +147,7 @@ public record RunFigures(Findings findings) {
         return gap(kind).filter(gap -> gap.open() || gap.undecided() == null).map(gap -> {
             Figure figure = timed(
                     Figure.between(Unit.NANOSECONDS, gap.leastNanos(), gap.open() ? null : gap.mostNanos()), check);
-            return gap.open() && figure.verdict().equals(Figure.MEASURED)
+            return gap.open() && figure.verdict() == Figure.Standing.MEASURED
                     ? figure.undecided(Findings.Gap.NOT_OVER)
                     : figure;
         });
@@ -182,15 +183,14 @@ public record RunFigures(Findings findings) {
         return Stream.concat(
                         verdicts.stream().filter(result -> result.check().equals(check)),
                         verdicts.stream().filter(result -> result.why().startsWith(NOT_STEADY)))
-                .filter(result -> result.verdict().equals(Figure.UNDECIDED))
+                .filter(result -> result.verdict() == VerdictKind.UNDECIDED)
                 .findFirst()
                 .map(RunFigures::phrase);
     }
 
     private Optional<CheckResult> ineffective() {
         return findings.verdicts().stream()
-                .filter(result -> FaultEffective.isNamed(result.check())
-                        && !result.verdict().equals("holds"))
+                .filter(result -> FaultEffective.isNamed(result.check()) && result.verdict() != VerdictKind.HOLDS)
                 .findFirst();
     }
 

@@ -29,7 +29,7 @@ final class ChecksThroughput {
                 long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begin;
                 System.out.printf(
                         "%s, round %d: %d ms, %s, %s%n",
-                        check.id(), round, nanos / 1_000_000, verdict.id(), verdict.measured());
+                        check.id(), round, nanos / 1_000_000, verdict.kind(), verdict.measured());
             }
         }
     }

@@ -3,6 +3,7 @@ package muster.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.report.Figure.Unit;
 import org.junit.jupiter.api.Test;
 
@@ -57,11 +58,11 @@ class FigureTest {
 
     @Test
     void median_ofOutagesWithoutAnEnd_hasNoUpperBound() {
-        Figure open = Figure.between(Unit.NANOSECONDS, 9_000 * MILLI, null).judged("broken");
+        Figure open = Figure.between(Unit.NANOSECONDS, 9_000 * MILLI, null).judged(VerdictKind.BROKEN);
 
         Figure median = Figure.median(List.of(open, millis(1_000, 1_000))).orElseThrow();
 
         assertThat(median.bounds()).isEqualTo("more than 5.00 s");
-        assertThat(median.verdict()).isEqualTo("broken");
+        assertThat(median.verdict()).isEqualTo(Figure.Standing.BROKEN);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Check;
 import muster.engine.check.Linearizable;
 import muster.engine.check.LostWrites;
@@ -73,7 +74,9 @@ class ReporterTest {
 
         Findings findings = Reporter.report(drill, whole(outage()).build()).findings();
 
-        assertThat(findings.verdicts()).map(Findings.CheckResult::verdict).containsExactly("undecided", "holds");
+        assertThat(findings.verdicts())
+                .map(Findings.CheckResult::verdict)
+                .containsExactly(VerdictKind.UNDECIDED, VerdictKind.HOLDS);
         assertThat(findings.verdicts().getFirst().why()).contains("ArithmeticException");
         assertThat(findings.sentence()).endsWith("Undecided: write-gap.");
     }
@@ -113,7 +116,7 @@ class ReporterTest {
                         "service-returns");
         assertThat(findings.verdicts())
                 .extracting(Findings.CheckResult::verdict)
-                .containsOnly("holds");
+                .containsOnly(VerdictKind.HOLDS);
         assertThat(findings.prediction().fits()).isEqualTo("within one round");
         assertThat(findings.elections().leaders())
                 .extracting(Findings.LeaderPeriod::leader)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
@@ -165,7 +166,7 @@ class ProgramLoadTest {
                 .extracting(Event.RunFailed::why)
                 .asString()
                 .contains(why);
-        assertThat(run.by("anomaly-prevented").verdict()).isEqualTo("undecided");
+        assertThat(run.by("anomaly-prevented").verdict()).isEqualTo(VerdictKind.UNDECIDED);
         assertThat(run.events()).contains("WorkloadRemoved");
     }
 
@@ -185,7 +186,7 @@ class ProgramLoadTest {
                 rehearsal.judge(drill, Objects.requireNonNull(runner.get()).run(rehearsal.request(site, drill)));
 
         assertThat(run.findings().exit()).isEqualTo(130);
-        assertThat(run.by("anomaly-prevented").verdict()).isEqualTo("undecided");
+        assertThat(run.by("anomaly-prevented").verdict()).isEqualTo(VerdictKind.UNDECIDED);
         assertThat(run.events()).contains("WorkloadRemoved");
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
@@ -45,7 +46,7 @@ class RunnerTest {
 
         assertThat(run.findings().verdicts())
                 .extracting(Findings.CheckResult::check, Findings.CheckResult::verdict)
-                .allSatisfy(pair -> assertThat(pair.toList().get(1)).isEqualTo("holds"))
+                .allSatisfy(pair -> assertThat(pair.toList().get(1)).isEqualTo(VerdictKind.HOLDS))
                 .hasSize(7);
         assertThat(run.findings().exit()).isZero();
         assertThat(run.findings().doubts()).isEmpty();
@@ -189,7 +190,7 @@ class RunnerTest {
         Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), Rehearsal.leaderKill());
 
         assertThat(forgotten).isNotEmpty();
-        assertThat(run.by("lost-writes").verdict()).isEqualTo("broken");
+        assertThat(run.by("lost-writes").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.findings().writeCounts().lostOps()).containsExactlyInAnyOrderElementsOf(forgotten);
         assertThat(run.by("lost-writes").witness())
                 .anySatisfy(line -> assertThat(line)
@@ -218,7 +219,7 @@ class RunnerTest {
         Rehearsal.Judged run =
                 rehearsal.judge(drill, rehearsal.runner(site, List.of(trouble)).run(rehearsal.request(site, drill)));
 
-        assertThat(run.by("write-gap").verdict()).isEqualTo("undecided");
+        assertThat(run.by("write-gap").verdict()).isEqualTo(VerdictKind.UNDECIDED);
         assertThat(run.by("write-gap").why()).startsWith("Not steady before the fault: ");
         assertThat(run.evidence().events(Event.StepEnded.class).getFirst().doubt())
                 .isEqualTo("not steady, although no fault is active");
@@ -232,9 +233,9 @@ class RunnerTest {
 
         Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), Rehearsal.leaderKill());
 
-        assertThat(run.by("linearizable").verdict()).isEqualTo("broken");
+        assertThat(run.by("linearizable").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.by("linearizable").witness()).isNotEmpty();
-        assertThat(run.by("lost-writes").verdict()).isEqualTo("holds");
+        assertThat(run.by("lost-writes").verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(run.findings().exit()).isEqualTo(1);
     }
 
@@ -246,7 +247,7 @@ class RunnerTest {
 
         Rehearsal.Judged run = rehearsal.run(site, Rehearsal.leaderKill());
 
-        assertThat(run.by("fault-effective").verdict()).isEqualTo("broken");
+        assertThat(run.by("fault-effective").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.by("fault-effective").witness()).containsExactly("kill of m1: m1 still answers");
         assertThat(run.findings().exit()).isEqualTo(1);
         assertThat(Ledger.openIn(rehearsal.state().ledger())).isEmpty();
@@ -259,7 +260,7 @@ class RunnerTest {
 
         Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), Rehearsal.leaderKill(sparse));
 
-        assertThat(run.by("write-gap").verdict()).isEqualTo("undecided");
+        assertThat(run.by("write-gap").verdict()).isEqualTo(VerdictKind.UNDECIDED);
         assertThat(run.by("write-gap").why()).contains("10 are needed");
         assertThat(run.findings().exit()).isEqualTo(2);
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.SecondaryStore;
@@ -64,7 +65,7 @@ class SecondaryWorkloadTest {
         assertThat(etcd.writeCounts().acknowledged()).isPositive();
         assertThat(etcd.each()).extracting(Findings.Gap::of).containsExactly("m1", "m2", "m3");
         assertThat(etcd.elections().leaders().getLast().leader()).isEqualTo("m3");
-        assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo("holds");
+        assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(run.findings().timeline())
                 .isSortedAccordingTo((one, other) ->
                         Long.compare(one.at().toNanos(), other.at().toNanos()))
@@ -84,7 +85,7 @@ class SecondaryWorkloadTest {
 
         Rehearsal.Judged run = run(rehearsal, rehearsal::obey);
 
-        assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo("broken");
+        assertThat(run.by("secondary-lost-writes").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.by("secondary-lost-writes").witness())
                 .anyMatch(line -> line.startsWith("etcd: write %d ".formatted(forgotten.get())));
         assertThat(run.findings().writeCounts().lost()).isZero();

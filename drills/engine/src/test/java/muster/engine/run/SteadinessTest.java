@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
@@ -89,7 +90,7 @@ class SteadinessTest {
                 .toList();
         assertThat(rounds).hasSizeGreaterThan(1);
         assertThat(run.evidence().stepsBeginNanos()).isEqualTo(rounds.getLast().atNanos());
-        assertThat(run.by("fault-effective").verdict()).isEqualTo("holds");
+        assertThat(run.by("fault-effective").verdict()).isEqualTo(VerdictKind.HOLDS);
     }
 
     private static Operation call(Operation.Kind kind, long sentMillis, long doneMillis, Outcome outcome) {

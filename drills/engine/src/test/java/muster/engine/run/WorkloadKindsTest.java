@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.Check;
 import muster.engine.check.ElementsPersist;
@@ -61,8 +62,8 @@ class WorkloadKindsTest {
 
         assertThat(run.by("session-guarantees").verdict())
                 .as(run.by("session-guarantees").why())
-                .isEqualTo("holds");
-        assertThat(run.by("staleness").verdict()).isEqualTo("holds");
+                .isEqualTo(VerdictKind.HOLDS);
+        assertThat(run.by("staleness").verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(run.evidence().ops())
                 .as("clients that write read locally as well")
                 .anyMatch(op -> op.kind() == Operation.Kind.LOCAL_READ && op.client() < 6)
@@ -80,10 +81,10 @@ class WorkloadKindsTest {
                         Workload.Kind.REGISTER,
                         List.of(new SessionGuarantees(), new StalenessBound(Duration.ofMillis(1)))));
 
-        assertThat(run.by("session-guarantees").verdict()).isEqualTo("broken");
+        assertThat(run.by("session-guarantees").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.by("session-guarantees").witness()).hasSizeBetween(2, 4);
         assertThat(run.by("session-guarantees").counts()).isNotNull();
-        assertThat(run.by("staleness").verdict()).isEqualTo("broken");
+        assertThat(run.by("staleness").verdict()).isEqualTo(VerdictKind.BROKEN);
     }
 
     @Test
@@ -96,7 +97,7 @@ class WorkloadKindsTest {
         Rehearsal liar = new Rehearsal(folder.resolve("again"));
         liar.store.forget(op -> op > 100 && forgotten.compareAndSet(-1, op));
         Rehearsal.Judged run = run(liar, drill);
-        assertThat(run.by("elements-stay").verdict()).isEqualTo("broken");
+        assertThat(run.by("elements-stay").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(String.join("\n", run.by("elements-stay").witness())).contains("e%d".formatted(forgotten.get()));
         assertThat(run.findings().writeCounts().missing())
                 .singleElement()
@@ -112,9 +113,9 @@ class WorkloadKindsTest {
         Rehearsal liar = new Rehearsal(folder.resolve("again"));
         liar.store.halve(op -> op > 100 && halved.compareAndSet(-1, op));
         Rehearsal.Judged run = run(liar, drill);
-        assertThat(run.by("bank").verdict()).isEqualTo("broken");
+        assertThat(run.by("bank").verdict()).isEqualTo(VerdictKind.BROKEN);
         assertThat(run.by("bank").why()).contains("transfer %d of client".formatted(halved.get()));
-        assertThat(run.by("lost-writes").verdict()).isEqualTo("holds");
+        assertThat(run.by("lost-writes").verdict()).isEqualTo(VerdictKind.HOLDS);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.command.ForeignText;
@@ -112,13 +113,13 @@ public record RingTrial(int nodes, int failing) {
                         "no key moves between two that stay",
                         stability(changes, first, List.of(failed, joined))),
                 result("keys-spread", "no node has nearly all keys", spread(load, changes.getLast())));
-        Findings.CheckResult worst = Stream.of("broken", "undecided")
-                .flatMap(verdict ->
-                        verdicts.stream().filter(each -> each.verdict().equals(verdict)))
+        VerdictKind kind = VerdictKind.worst(
+                verdicts.stream().map(Findings.CheckResult::verdict).toList());
+        Findings.CheckResult worst = verdicts.stream()
+                .filter(each -> kind != VerdictKind.HOLDS && each.verdict() == kind)
                 .findFirst()
                 .orElse(verdicts.get(2));
-        int exit = List.of("holds", "broken", "undecided").indexOf(worst.verdict());
-        return new RingResult(program, Instant.now(), exit, worst.why(), KEYS, load, changes, verdicts);
+        return new RingResult(program, Instant.now(), kind.exit(), worst.why(), KEYS, load, changes, verdicts);
     }
 
     private static RingResult.Change change(String title, Assignment before, Assignment after, int ideal) {
@@ -226,7 +227,7 @@ public record RingTrial(int nodes, int failing) {
     private static Findings.CheckResult result(String check, String allows, Verdict verdict) {
         return new Findings.CheckResult(
                 check,
-                verdict.id(),
+                verdict.kind(),
                 verdict.measured(),
                 allows,
                 verdict.why(),

@@ -3,6 +3,7 @@ package muster.pages.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.history.Interval;
 import muster.engine.report.Findings;
@@ -65,8 +66,16 @@ final class LatencySection {
             table.row(
                     table.cell(0, gap.of(), "", ""),
                     table.cell(1, gap.kind(), Objects.requireNonNullElse(gap.undecided(), ""), ""),
-                    table.cell(2, window == null ? "undecided" : Quantities.length(gap.leastNanos()), "", "figure"),
-                    table.cell(3, reported ? Quantities.length(gap.mostNanos()) : "undecided", "", "figure"),
+                    table.cell(
+                            2,
+                            window == null ? VerdictKind.UNDECIDED.toString() : Quantities.length(gap.leastNanos()),
+                            "",
+                            "figure"),
+                    table.cell(
+                            3,
+                            reported ? Quantities.length(gap.mostNanos()) : VerdictKind.UNDECIDED.toString(),
+                            "",
+                            "figure"),
                     table.cell(4, window == null ? "–" : began(window), "", "figure"),
                     table.cell(5, Quantities.grouped(gap.attempts()), "", "figure"));
         }

@@ -145,7 +145,7 @@ public record ReportView(
                     table.cell(0, checked.check(), "", ""),
                     table.cell(
                             1,
-                            "%s %s".formatted(RunOutcome.mark(checked.verdict()), checked.verdict()),
+                            "%s %s".formatted(checked.verdict().mark(), checked.verdict()),
                             "",
                             "verdict " + checked.verdict()),
                     table.cell(2, checked.measured(), checked.why(), ""),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Observation;
 import muster.engine.history.Event;
@@ -71,7 +72,7 @@ public final class RunbookFacts {
                         .writeOutage()
                         .filter(outage -> !outage.decided())
                         .isPresent()
-                ? "undecided"
+                ? VerdictKind.UNDECIDED.toString()
                 : findings.prediction().fits();
     }
 

@@ -3,6 +3,7 @@ package muster.pages.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.history.Interval;
 import muster.engine.history.StoreKind;
@@ -103,7 +104,7 @@ final class SharedNodeSection {
 
     private static String length(Gap gap) {
         if (gap.window() == null) {
-            return "undecided";
+            return VerdictKind.UNDECIDED.toString();
         }
         return gap.undecided() == null
                 ? Quantities.between(gap.leastNanos(), gap.mostNanos())

@@ -2,7 +2,6 @@ package muster.pages.view;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import muster.engine.check.Quantities;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.CheckResult;
@@ -121,8 +120,8 @@ final class WriteSection {
                                 ? ""
                                 : "; the injection is at " + Quantities.moment(findings.zeroNanos()))));
         for (CheckResult checked : broken) {
-            blocks.add(new PageBlock.Paragraph("%s is %s: %s"
-                    .formatted(checked.check(), checked.verdict().toUpperCase(Locale.ROOT), checked.why())));
+            blocks.add(new PageBlock.Paragraph(
+                    "%s is %s: %s".formatted(checked.check(), checked.verdict().name(), checked.why())));
             blocks.add(new PageBlock.Lines(checked.witness()));
         }
         if (!findings.ofClientProgram()) {

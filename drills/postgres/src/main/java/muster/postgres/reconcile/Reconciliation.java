@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
@@ -122,7 +123,7 @@ public final class Reconciliation {
             journal.append(new ReconcileEntry.Closed(verification));
         }
         long holding = verification.proofs().stream()
-                .filter(proof -> proof.result() == StandbyVerification.Result.HOLDS)
+                .filter(proof -> proof.result() == VerdictKind.HOLDS)
                 .count();
         progress.done(
                 ReconcileStep.VERIFY,

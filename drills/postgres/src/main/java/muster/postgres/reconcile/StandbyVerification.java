@@ -2,6 +2,7 @@ package muster.postgres.reconcile;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 
 /**
  * Whether the former loser is now a complete standby of the winner.
@@ -14,13 +15,6 @@ public record StandbyVerification(List<Proof> proofs) {
         proofs = List.copyOf(proofs);
     }
 
-    /** The result of a check. */
-    public enum Result {
-        HOLDS,
-        BROKEN,
-        UNDECIDED
-    }
-
     /**
      * One check.
      *
@@ -30,16 +24,16 @@ public record StandbyVerification(List<Proof> proofs) {
      */
     public record Proof(
             String name,
-            Result result,
+            VerdictKind result,
             @JsonProperty("words") String finding) {}
 
     /** True if every check holds. */
     public boolean holds() {
-        return proofs.stream().allMatch(proof -> proof.result() == Result.HOLDS);
+        return proofs.stream().allMatch(proof -> proof.result() == VerdictKind.HOLDS);
     }
 
     /** True if at least one check failed. */
     public boolean broken() {
-        return proofs.stream().anyMatch(proof -> proof.result() == Result.BROKEN);
+        return proofs.stream().anyMatch(proof -> proof.result() == VerdictKind.BROKEN);
     }
 }

@@ -7,8 +7,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import muster.checker.verdict.VerdictKind;
 import muster.postgres.reconcile.StandbyVerification.Proof;
-import muster.postgres.reconcile.StandbyVerification.Result;
 import muster.postgres.wal.Lsn;
 
 /** Compares the winner with its new standby, while clients may write. */
@@ -135,7 +135,7 @@ final class StandbyVerifier {
         }
         proofs.add(new Proof(
                 "rows",
-                changing ? Result.UNDECIDED : Result.BROKEN,
+                changing ? VerdictKind.UNDECIDED : VerdictKind.BROKEN,
                 "%s %s"
                         .formatted(
                                 table.table().title(),
@@ -176,6 +176,6 @@ final class StandbyVerifier {
     }
 
     private void add(String name, boolean holds, String text) {
-        proofs.add(new Proof(name, holds ? Result.HOLDS : Result.BROKEN, text));
+        proofs.add(new Proof(name, holds ? VerdictKind.HOLDS : VerdictKind.BROKEN, text));
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import muster.checker.verdict.VerdictKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class ReconciliationTest {
             try (StepJournal journal = pair.begin(state, "p2")) {
                 StandbyVerification verification = reconciliation.run(journal);
 
-                assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
+                assertThat(verification.proofs()).allMatch(proof -> proof.result() == VerdictKind.HOLDS);
                 assertThat(journal.done(ReconcileStep.RETURN).orElseThrow())
                         .startsWith("pg_rewind: ")
                         .contains("Done!");

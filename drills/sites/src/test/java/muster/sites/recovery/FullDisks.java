@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.error.CodedException;
 import muster.postgres.reconcile.AcknowledgementLookup;
 import muster.postgres.reconcile.ReconcileListener;
@@ -94,7 +95,7 @@ final class FullDisks implements ReconcileListener {
         while (true) {
             try {
                 StandbyVerification verification = reconciliation.run(journal);
-                assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
+                assertThat(verification.proofs()).allMatch(proof -> proof.result() == VerdictKind.HOLDS);
                 assertThat(journal.tried()).isTrue();
                 break;
             } catch (CodedException e) {

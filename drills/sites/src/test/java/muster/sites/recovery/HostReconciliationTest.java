@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.ShellOnlyAccess;
@@ -154,7 +155,7 @@ final class HostReconciliationTest {
             verification = reconciliation(steps).run(journal);
         }
 
-        assertThat(verification.proofs()).allMatch(proof -> proof.result() == StandbyVerification.Result.HOLDS);
+        assertThat(verification.proofs()).allMatch(proof -> proof.result() == VerdictKind.HOLDS);
         assertThat(done.get(ReconcileStep.RETURN)).startsWith("pg_rewind: ");
         assertThat(done.get(ReconcileStep.TRY)).startsWith("applied to a copy of the winner's data");
         assertThat(loser.sql("SELECT count(*) FROM t WHERE id > 3000")).isEqualTo("0");

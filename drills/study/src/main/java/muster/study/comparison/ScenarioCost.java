@@ -2,6 +2,7 @@ package muster.study.comparison;
 
 import java.util.List;
 import java.util.Objects;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.history.RunFacts;
 import muster.engine.history.Terminology;
 import muster.engine.history.Timers;
@@ -100,8 +101,8 @@ public record ScenarioCost(
                         .sum(),
                 findings.stream().mapToLong(one -> one.writeCounts().lost()).sum(),
                 findings.stream().mapToLong(one -> one.writeCounts().diverged()).sum(),
-                count(findings, "holds"),
-                count(findings, "broken"),
+                count(findings, VerdictKind.HOLDS),
+                count(findings, VerdictKind.BROKEN),
                 times,
                 (int) figures.stream()
                         .filter(run -> run.writeOutage().filter(Figure::decided).isEmpty())
@@ -168,11 +169,10 @@ public record ScenarioCost(
                         findings.facts().storeVersion());
     }
 
-    private static int count(List<Findings> findings, String verdict) {
+    private static int count(List<Findings> findings, VerdictKind verdict) {
         return (int) findings.stream()
                 .filter(one -> one.verdicts().stream()
-                        .anyMatch(judged -> judged.check().equals("linearizable")
-                                && judged.verdict().equals(verdict)))
+                        .anyMatch(judged -> judged.check().equals("linearizable") && judged.verdict() == verdict))
                 .count();
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.history.TypedCommand;
 import muster.engine.report.Report;
 import muster.pages.Pages;
@@ -108,7 +109,7 @@ public record ExamView(
                             1,
                             grade.passed() ? "passed" : "not passed",
                             "",
-                            "verdict " + (grade.passed() ? "holds" : "broken")),
+                            "verdict " + (grade.passed() ? VerdictKind.HOLDS : VerdictKind.BROKEN)),
                     table.cell(2, grade.why(), "", ""));
         }
         return table.build();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.json.StoredNames;
 import muster.pages.markup.PageFile;
@@ -73,12 +74,7 @@ record DrillSection(
     }
 
     static Entry verdict(PastRun run) {
-        String grade = switch (run.verdict()) {
-            case "holds" -> "✓ ";
-            case "broken" -> "✕ ";
-            default -> "? ";
-        };
-        return Entry.styled(grade + run.verdict(), "verdict " + run.verdict())
+        return Entry.styled(run.verdict().mark() + " " + run.verdict(), "verdict " + run.verdict())
                 .withNote(run.exit() > PastRun.LAST_JUDGED_EXIT ? run.ended() : "");
     }
 
@@ -131,7 +127,7 @@ record DrillSection(
                 indicator.title(),
                 newest,
                 result,
-                regressed ? "broken" : "",
+                regressed ? VerdictKind.BROKEN.toString() : "",
                 !drawn
                         ? ""
                         : new TrendPicture(

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.pages.view.Fact;
 import muster.study.exam.ExamRecord;
@@ -95,12 +96,12 @@ record HistoryView(
 
     private static Entry trend(DrillHistory drill) {
         String summary = drill.summary();
-        return Entry.styled(summary, drill.regressions().isEmpty() ? "" : "broken");
+        return Entry.styled(summary, drill.regressions().isEmpty() ? "" : VerdictKind.BROKEN.toString());
     }
 
     private static String headline(RunHistory history) {
         long holds = history.drills().stream()
-                .filter(drill -> drill.newest().verdict().equals("holds"))
+                .filter(drill -> drill.newest().verdict() == VerdictKind.HOLDS)
                 .count();
         int regressions = history.drills().stream()
                 .mapToInt(drill -> drill.regressions().size())
@@ -108,11 +109,11 @@ record HistoryView(
         long tested = history.drills().stream()
                 .filter(drill -> drill.trends().stream().anyMatch(trend -> trend.test() != null))
                 .count();
-        String verdicts = "%d of %s %s."
+        String verdicts = "%d of %s hold%s."
                 .formatted(
                         holds,
                         Quantities.count(history.drills().size(), "drill"),
-                        holds == 1 || history.drills().size() == 1 ? "holds" : "hold");
+                        holds == 1 || history.drills().size() == 1 ? "s" : "");
         if (history.drills().isEmpty()) {
             return "No run can be shown.";
         }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
 import muster.engine.history.Timers;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions the conditions that must be equal to compare figures: the number of members and the timers
  * @param servers the store and the version of its servers, such as {@code etcd 3.5.16}
  * @param exit the exit code
- * @param verdict {@code holds}, {@code broken} or {@code undecided}
+ * @param verdict the verdict of the whole run
  * @param ended describes how the run ended
  * @param sentence the summary of its findings
  * @param measurements the measured figures
@@ -41,7 +42,7 @@ public record PastRun(
         String conditions,
         String servers,
         int exit,
-        String verdict,
+        VerdictKind verdict,
         String ended,
         String sentence,
         List<Measurement> measurements,
@@ -62,7 +63,7 @@ public record PastRun(
                 conditions(findings),
                 "%s %s".formatted(findings.facts().store(), findings.facts().storeVersion()),
                 findings.exit(),
-                runOutcome.css(),
+                runOutcome.verdict(),
                 runOutcome.description(),
                 new RunFigures(findings).sentence(),
                 List.of(Indicator.values()).stream()
@@ -100,8 +101,7 @@ public record PastRun(
             return runOutcome.description();
         }
         return findings.verdicts().stream()
-                .filter(judged -> FaultEffective.isNamed(judged.check())
-                        && !judged.verdict().equals("holds"))
+                .filter(judged -> FaultEffective.isNamed(judged.check()) && judged.verdict() != VerdictKind.HOLDS)
                 .findFirst()
                 .map(judged -> Objects.requireNonNull(judged.why()))
                 .orElse(null);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import muster.checker.verdict.VerdictKind;
 
 /** Sample runs of one drill, one per day. */
 public final class PastRuns {
@@ -27,7 +28,7 @@ public final class PastRuns {
                 "3 members, timers 100/1000 ms",
                 "etcd 3.5.16",
                 0,
-                "holds",
+                VerdictKind.HOLDS,
                 "all holds",
                 "For %d ms nothing could be written.".formatted(outageMillis),
                 List.of(

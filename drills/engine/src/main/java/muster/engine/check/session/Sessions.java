@@ -11,8 +11,8 @@ import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import muster.checker.search.IndexSort;
 import muster.engine.check.register.WrittenValues;
-import muster.engine.history.IndexSorter;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
@@ -169,7 +169,7 @@ public final class Sessions {
     }
 
     private int[] ordered(int[] places, IntToLongFunction nanos) {
-        int[] order = IndexSorter.of(places.length, index -> nanos.applyAsLong(places[index]));
+        int[] order = IndexSort.of(places.length, index -> nanos.applyAsLong(places[index]));
         return Arrays.stream(order).map(index -> places[index]).toArray();
     }
 

@@ -178,7 +178,7 @@ class NodeChecksTest {
                 .steady("4", 25_000, 31_000)
                 .ended(32_000);
 
-        assertThat(new StableLeader().evaluate(run.build()).id()).isEqualTo(verdict);
+        assertThat(new StableLeader().evaluate(run.build()).kind()).hasToString(verdict);
     }
 
     @ParameterizedTest
@@ -186,7 +186,7 @@ class NodeChecksTest {
     void electionAfterTheRecordEnds_isNotMissed(long truncated, String verdict) {
         run.elect(100, "m1", "m2", 1).node(new NodeEvent.Truncated("m2", truncated * MILLI));
 
-        assertThat(judge(new LeaderElected(Duration.ofSeconds(10))).id()).isEqualTo(verdict);
+        assertThat(judge(new LeaderElected(Duration.ofSeconds(10))).kind()).hasToString(verdict);
     }
 
     @Test
