@@ -372,6 +372,7 @@ class ChecksTest {
                 new BankInvariant(),
                 new FaultEffective(),
                 new RedundancyReturns(),
+                new ServiceReturns(Set.of()),
                 new SecondaryLostWrites(),
                 new RestoredToSnapshot(),
                 new WriteLatency(Duration.ofMillis(500)));

@@ -177,7 +177,8 @@ class ReporterTest {
                 .build();
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
-                .isEqualTo("Writes continued (longest pause 14 ms); every acknowledged write survived.");
+                .isEqualTo(
+                        "Writes continued (longest pause 14 ms); every acknowledged write survived. Undecided: linearizable.");
         assertThat(findings.exit()).isZero();
         assertThat(findings.prediction().fits()).isEqualTo("as predicted");
     }
@@ -191,7 +192,8 @@ class ReporterTest {
                 .build();
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
-                .isEqualTo("400 acknowledged writes were lost. For 1.01 s nothing could be written.");
+                .isEqualTo(
+                        "400 acknowledged writes were lost. For 1.01 s nothing could be written. Undecided: linearizable.");
         assertThat(findings.exit()).isEqualTo(1);
         assertThat(findings.writeCounts().lostOps()).hasSize(400);
     }
@@ -237,7 +239,7 @@ class ReporterTest {
         Findings findings = findings(evidence);
         assertThat(findings.sentence())
                 .isEqualTo("For 2.51 s nothing could be written: as long as 2 of 3 members were down, and 501 ms more;"
-                        + " every acknowledged write survived.");
+                        + " every acknowledged write survived. Undecided: linearizable.");
         assertThat(findings.prediction().fits()).isEqualTo("within the prediction");
     }
 
