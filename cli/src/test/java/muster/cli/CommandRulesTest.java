@@ -58,6 +58,7 @@ class CommandRulesTest {
                 .containsExactly(
                         "InteractiveProgram",
                         "LabProcess",
+                        "LocalShell",
                         "PublishedPort",
                         "RingProcess",
                         "RunPrometheus",

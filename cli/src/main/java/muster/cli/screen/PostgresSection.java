@@ -62,12 +62,13 @@ final class PostgresSection {
             switch (finding.kind().severity()) {
                 case PROBLEM -> section.problem(finding.message());
                 case NOT_CHECKED -> section.notChecked(finding.message());
+                case WARNING -> section.warning(finding.message());
                 case NOTE -> section.detail("note", finding.message());
             }
             String next = finding.next();
             boolean shared = i + 1 < findings.size()
                     && Objects.equals(next, findings.get(i + 1).next());
-            if (next != null && !shared) {
+            if (next != null && (!shared || finding.lastResort() != null)) {
                 section.next(next);
             }
             if (finding.lastResort() != null) {

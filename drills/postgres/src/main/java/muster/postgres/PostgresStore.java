@@ -29,6 +29,7 @@ import muster.postgres.reconcile.SalvageReport;
 import muster.postgres.reconcile.Unsalvageable;
 import muster.postgres.status.OperatorCommands;
 import muster.postgres.status.PostgresInspector;
+import muster.postgres.status.ServerShells;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,8 +170,8 @@ public final class PostgresStore implements Store {
     @Override
     public Optional<String> failoverGuarantee(Duration deadline) throws InterruptedException {
         try (PostgresInspector inspector = new PostgresInspector(
-                new Endpoints(name(), members, null), access, retention, OperatorCommands.hosts())) {
-            return Optional.of(inspector.inspect(deadline).tolerates());
+                new Endpoints(name(), members, null), access, retention, OperatorCommands.hosts(), ServerShells.NONE)) {
+            return Optional.of(inspector.tolerates(deadline));
         }
     }
 

@@ -56,6 +56,14 @@ public final class Advice {
         return next;
     }
 
+    /** Returns the next step and the last resort together, for an error, which has room for one remedy. */
+    public Suggestion inOneLine() {
+        return lastResort == null
+                ? next
+                : new Suggestion("%s; only if %s (cost: %s): %s"
+                        .formatted(next, lastResort.condition(), lastResort.cost(), lastResort.command()));
+    }
+
     /** Returns why a destructive next step is safe, for the finding to state; null if the next step destroys nothing. */
     public @Nullable String proof() {
         return proof;

@@ -18,7 +18,7 @@ public final class Suggestion implements Serializable {
 
     private final String text;
 
-    private Suggestion(String text) {
+    Suggestion(String text) {
         this.text = text;
     }
 

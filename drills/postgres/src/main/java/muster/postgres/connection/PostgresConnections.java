@@ -1,6 +1,7 @@
 package muster.postgres.connection;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -232,6 +233,16 @@ public final class PostgresConnections {
             PGProperty.SOCKET_FACTORY_ARG.set(properties, "%s/.s.PGSQL.%d".formatted(sockets.get(), server.getPort()));
         }
         return properties;
+    }
+
+    /** Returns the file with the client certificate for a server; empty if there is none. */
+    public Optional<Path> clientCertificate(URI server) {
+        return security(server).file("sslcert", "postgresql.crt");
+    }
+
+    /** Returns the file with the CA certificates for a server; empty if there is none, or if they are those of the system. */
+    public Optional<Path> rootCertificates(URI server) {
+        return security(server).file("sslrootcert", "root.crt");
     }
 
     private SecuritySettings security(URI server) {

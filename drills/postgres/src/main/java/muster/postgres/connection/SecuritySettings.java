@@ -227,6 +227,13 @@ final class SecuritySettings {
         return "%s=%s".formatted(get(name).equals(environment.get(variable)) ? variable : name, get(name));
     }
 
+    /** Returns the file that a parameter names, or else its default, if it exists. */
+    Optional<Path> file(String name, String usual) {
+        return Optional.of(get(name).isEmpty() ? usual(usual) : get(name))
+                .filter(SecuritySettings::exists)
+                .map(Path::of);
+    }
+
     private String usual(String file) {
         return "%s/.postgresql/%s".formatted(environment.getOrDefault("HOME", System.getProperty("user.home")), file);
     }

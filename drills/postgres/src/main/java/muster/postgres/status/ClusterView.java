@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import muster.postgres.wal.TimelineHistory;
 
 /**
@@ -158,6 +159,12 @@ final class ClusterView {
         return subscribers;
     }
 
+    /** Returns the servers and the subscribers, each once. */
+    List<ServerReply> machines() {
+        return Stream.concat(servers.stream(), replies.stream().filter(reply -> subscribers.containsKey(reply.name())))
+                .toList();
+    }
+
     /** Returns the manager that one of the servers shows, without the name of a member. */
     Optional<ServerManager> manager() {
         return servers.stream()
@@ -201,7 +208,8 @@ final class ClusterView {
                         .noneMatch(
                                 server -> !server.answers() && server.contact().up())
                 && standbys().stream()
-                        .allMatch(standby -> standby.requireFacts().replay().stream() == null
+                        .allMatch(standby -> (standby.requireFacts().monitors()
+                                        && standby.requireFacts().replay().stream() == null)
                                 || sender(standby).filter(ServerReply::standby).isPresent());
     }
 
@@ -236,7 +244,13 @@ final class ClusterView {
             return linked;
         }
         ReplayState.Stream stream = standby.requireFacts().replay().stream();
-        return stream == null ? primaryOf(standby.requireFacts()) : find(stream.sender());
+        if (stream != null) {
+            return find(stream.sender());
+        }
+        return Optional.ofNullable(standby.requireFacts().replay().upstream())
+                .flatMap(upstream -> find(upstream.sender()))
+                .filter(ServerReply::answers)
+                .or(() -> primaryOf(standby.requireFacts()));
     }
 
     private Optional<ServerReply> find(String name) {
@@ -262,7 +276,10 @@ final class ClusterView {
                 .flatMap(primary ->
                         Optional.ofNullable(primary.requireFacts().rewind().oldestLog()))
                 .filter(_ -> facts.replay().stream() == null && !facts.replay().archive())
-                .filter(oldest -> Long.compareUnsigned(facts.written(), oldest) < 0);
+                .filter(oldest -> Long.compareUnsigned(facts.written(), oldest) < 0)
+                .filter(_ -> sender(standby)
+                        .filter(sender -> sender.requireFacts().rewind().removed(facts.written()))
+                        .isPresent());
     }
 
     /** Returns the servers that receive the timeline of the only primary. Some of them may not answer Muster. */

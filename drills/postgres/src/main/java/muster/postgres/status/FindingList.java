@@ -20,11 +20,17 @@ final class FindingList {
     }
 
     void add(PostgresFinding.Kind kind, String message, Advice advice) {
+        if (kind.severity() == PostgresFinding.Severity.NOTE) {
+            throw new IllegalArgumentException("a note has no step: " + kind);
+        }
         all.add(new PostgresFinding(kind, message, advice));
     }
 
     /** Returns the findings, the most severe first. */
     List<PostgresFinding> sorted() {
-        return all.stream().sorted(Comparator.comparing(PostgresFinding::kind)).toList();
+        return all.stream()
+                .distinct()
+                .sorted(Comparator.comparing(PostgresFinding::kind))
+                .toList();
     }
 }

@@ -2,11 +2,14 @@ package muster.postgres.status;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.command.ShellCommand;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 
@@ -17,7 +20,7 @@ import muster.engine.history.Member;
  */
 record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands {
 
-    private static final String UNKNOWN_FOLDER = "DATA_DIRECTORY";
+    static final String UNKNOWN_FOLDER = "DATA_DIRECTORY";
 
     private static final Pattern DEBIAN_FOLDER = Pattern.compile("/var/lib/postgresql/(\\d+)/");
 
@@ -28,6 +31,34 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
     public Suggestion sql(Member server, String role, List<String> statements) {
         return Suggestion.of(
                 "psql %s%s", address(server.client(), role, server.client().getPath()), options(statements));
+    }
+
+    @Override
+    public Suggestion sqlIn(Member server, String role, String database, List<String> statements) {
+        URI address = inDatabase(server.client(), database);
+        return Suggestion.of(
+                "psql %s%s",
+                address(address, role, "").replaceFirst("^[^?]*", "$0" + address.getRawPath()), options(statements));
+    }
+
+    /** Returns a server's address with another database. */
+    static URI inDatabase(URI server, String database) {
+        return URI.create("%s://%s/%s%s"
+                .formatted(
+                        server.getScheme(),
+                        server.getRawAuthority(),
+                        URLEncoder.encode(database, StandardCharsets.UTF_8).replace("+", "%20"),
+                        server.getRawQuery() == null ? "" : "?" + server.getRawQuery()));
+    }
+
+    @Override
+    public Suggestion onServer(Member server, Suggestion command) {
+        return on(server, Suggestion.of("sudo -u postgres %s", command));
+    }
+
+    @Override
+    public boolean onHosts() {
+        return true;
     }
 
     /** Returns the options of psql that run statements, with a space before each. */
@@ -65,16 +96,22 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
     }
 
     @Override
-    public Suggestion start(Member server) {
-        return on(server, Suggestion.of("sudo systemctl start postgresql"));
+    public Advice start(Member server) {
+        return Advice.of(on(server, Suggestion.of("sudo systemctl start postgresql")));
+    }
+
+    /** No answer from ssh, no process, a process in the state T or D, and a sound one each tell another cause. */
+    @Override
+    public Advice findSilent(Member server) {
+        return Advice.of(on(server, Suggestion.of("ps u -C postgres -C postmaster")));
     }
 
     /** A server that is down does not tell its data directory, and a guess could hit that of the primary. */
     @Override
-    public Suggestion startAsStandby(Member server) {
-        return Suggestion.of(
+    public Advice startAsStandby(Member server) {
+        return Advice.of(Suggestion.of(
                 "create the empty file standby.signal in the data directory of %s, or it may start as a second primary; then: %s",
-                server.name(), start(server));
+                server.name(), start(server).next()));
     }
 
     @Override
@@ -118,33 +155,29 @@ record HostCommands(Optional<Suggestion> reconcile) implements OperatorCommands 
     }
 
     @Override
-    public Suggestion rewind(Member server, String folder, String source) {
-        return Suggestion.of(
-                "stop %s, then run on its host, as the server's user: %s -R -D %s --source-server %s",
-                server.name(),
-                program("pg_rewind", folder),
-                folder.isEmpty() ? UNKNOWN_FOLDER : folder,
-                source + " dbname=postgres");
+    public Advice rejoin(Rejoin rejoin) {
+        return rejoin.by(replaceData(rejoin));
     }
 
-    @Override
-    public Suggestion rebuild(Member server, String folder, String source) {
-        return Suggestion.of(
-                "stop %s, move its data directory away, then run on its host, as the server's user: %s",
-                server.name(),
-                ShellCommand.of(
-                        "pg_basebackup",
-                        "-R",
-                        "-c",
-                        "fast",
-                        "-D",
-                        folder.isEmpty() ? UNKNOWN_FOLDER : folder,
-                        "-d",
-                        source));
+    private static DestructiveStep replaceData(Rejoin rejoin) {
+        String folder = rejoin.folder().isEmpty() ? UNKNOWN_FOLDER : rejoin.folder();
+        Suggestion rewind = Suggestion.of(
+                "stop %s, then run on its host, as the server's user: %s -R -D %s --source-server %s",
+                rejoin.server().name(), program("pg_rewind", folder), folder, rejoin.source() + " dbname=postgres");
+        Suggestion copy = Suggestion.of(
+                "stop %s, move its data directory away, then run on its host, as the server's user: pg_basebackup -R -c fast -D %s -d %s",
+                rejoin.server().name(), folder, rejoin.source());
+        return new DestructiveStep(
+                switch (rejoin.way()) {
+                    case REWIND -> rewind;
+                    case REWIND_OR_COPY -> Suggestion.of("%s; if it refuses: %s", rewind, copy);
+                    case COPY -> copy;
+                },
+                rejoin.cost());
     }
 
     /** Returns the path of a program that Debian's packages do not add to PATH. */
-    private static String program(String name, String folder) {
+    static String program(String name, String folder) {
         Matcher debian = DEBIAN_FOLDER.matcher(folder);
         return debian.lookingAt() ? "/usr/lib/postgresql/%s/bin/%s".formatted(debian.group(1), name) : name;
     }

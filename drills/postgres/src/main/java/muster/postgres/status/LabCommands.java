@@ -3,6 +3,8 @@ package muster.postgres.status;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
@@ -15,6 +17,8 @@ import muster.engine.history.Member;
  */
 record LabCommands(ShellCommand up, BooleanSupplier faulty) implements OperatorCommands {
 
+    private static final Suggestion HEAL = Suggestion.of("muster heal");
+
     @Override
     public Suggestion sql(Member server, String role, List<String> statements) {
         return Suggestion.of(
@@ -23,37 +27,48 @@ record LabCommands(ShellCommand up, BooleanSupplier faulty) implements OperatorC
     }
 
     @Override
+    public Suggestion sqlIn(Member server, String role, String database, List<String> statements) {
+        return Suggestion.of(
+                "%s -d %s%s",
+                sql(server, role, List.of()), AdminSql.database(database), HostCommands.options(statements));
+    }
+
+    @Override
+    public Suggestion onServer(Member server, Suggestion command) {
+        return Suggestion.of("echo %s | muster lab shell %s", command.text(), server.name());
+    }
+
+    @Override
     public Optional<Suggestion> reconcile() {
         return Optional.of(Suggestion.of("muster reconcile"));
     }
 
     @Override
-    public Suggestion start(Member server) {
-        return faulty.getAsBoolean() ? Suggestion.of("muster heal") : Suggestion.of("%s", up);
+    public Advice start(Member server) {
+        return Advice.of(faulty.getAsBoolean() ? HEAL : Suggestion.of("%s", up));
     }
 
     @Override
     public Suggestion restart(Member server, String folder, String programs) {
-        return restart();
+        Suggestion stop = Suggestion.of(
+                "f=$PGDATA/postmaster.pid; kill -INT $(head -1 \"$f\") && while [ -e \"$f\" ]; do sleep 1; done; sleep 1");
+        return faulty.getAsBoolean() ? HEAL : Suggestion.of("%s && %s", onServer(server, stop), up);
     }
 
     @Override
     public Suggestion log(Member server, String file) {
-        return faulty.getAsBoolean() ? restart() : Suggestion.of("muster lab logs %s", server.name());
-    }
-
-    @Override
-    public Suggestion rewind(Member server, String folder, String source) {
-        return restart();
-    }
-
-    @Override
-    public Suggestion rebuild(Member server, String folder, String source) {
-        return restart();
+        return faulty.getAsBoolean() ? HEAL : Suggestion.of("muster lab logs %s", server.name());
     }
 
     /** Only the recovery of a fault repairs a server's data. Without a fault, a new lab is the only way. */
-    private Suggestion restart() {
-        return faulty.getAsBoolean() ? Suggestion.of("muster heal") : Suggestion.of("muster lab down && %s", up);
+    @Override
+    public Advice rejoin(Rejoin rejoin) {
+        return faulty.getAsBoolean()
+                ? Advice.of(HEAL)
+                : Advice.afterCheck(
+                        log(rejoin.server(), ""),
+                        "you need nothing that is in the lab",
+                        new DestructiveStep(
+                                Suggestion.of("muster lab down && %s", up), "the data of all its members is deleted"));
     }
 }

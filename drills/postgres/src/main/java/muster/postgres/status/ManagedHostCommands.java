@@ -2,6 +2,7 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Optional;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 
@@ -20,6 +21,31 @@ record ManagedHostCommands(HostCommands hosts, ClusterView cluster, ServerManage
     }
 
     @Override
+    public Suggestion sqlIn(Member server, String role, String database, List<String> statements) {
+        return hosts.sqlIn(server, role, database, statements);
+    }
+
+    @Override
+    public Suggestion sqlWithoutConnection(Member server, String role, List<String> statements) {
+        return hosts.sqlWithoutConnection(server, role, statements);
+    }
+
+    @Override
+    public Suggestion onServer(Member server, Suggestion command) {
+        return hosts.onServer(server, command);
+    }
+
+    @Override
+    public boolean onHosts() {
+        return true;
+    }
+
+    @Override
+    public Advice findSilent(Member server) {
+        return hosts.findSilent(server);
+    }
+
+    @Override
     public Optional<Suggestion> managerOverview() {
         return Optional.of(manager.overview());
     }
@@ -30,10 +56,10 @@ record ManagedHostCommands(HostCommands hosts, ClusterView cluster, ServerManage
     }
 
     @Override
-    public Suggestion start(Member server) {
-        return manager.unit()
+    public Advice start(Member server) {
+        return Advice.of(manager.unit()
                 .map(unit -> HostCommands.on(server, Suggestion.of("sudo systemctl start %s", unit)))
-                .orElseGet(manager::overview);
+                .orElseGet(manager::overview));
     }
 
     @Override
@@ -47,13 +73,8 @@ record ManagedHostCommands(HostCommands hosts, ClusterView cluster, ServerManage
     }
 
     @Override
-    public Suggestion rewind(Member server, String folder, String source) {
-        return of(server).reinitialize();
-    }
-
-    @Override
-    public Suggestion rebuild(Member server, String folder, String source) {
-        return of(server).reinitialize();
+    public Advice rejoin(Rejoin rejoin) {
+        return rejoin.by(of(rejoin.server()).reinitialize(rejoin.cost()));
     }
 
     private ServerManager of(Member server) {

@@ -3,6 +3,7 @@ package muster.postgres.status;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import muster.engine.command.Advice;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
@@ -41,6 +42,17 @@ public interface OperatorCommands {
      */
     Suggestion sql(Member server, String role, List<String> statements);
 
+    /** Like {@link #sql}, in a database. */
+    Suggestion sqlIn(Member server, String role, String database, List<String> statements);
+
+    /** Returns the command that runs another one beside a server, as the server's user. */
+    Suggestion onServer(Member server, Suggestion command);
+
+    /** True if the servers are known by their addresses, and nothing collects their output. */
+    default boolean onHosts() {
+        return false;
+    }
+
     /** Like {@link #sql}, for a server that may have no connection left even for a superuser. */
     default Suggestion sqlWithoutConnection(Member server, String role, List<String> statements) {
         return sql(server, role, statements);
@@ -65,11 +77,16 @@ public interface OperatorCommands {
     /** Returns the command that ends a split brain; empty if Muster cannot change these servers. */
     Optional<Suggestion> reconcile();
 
-    /** Returns the command that starts a server which does not answer. */
-    Suggestion start(Member server);
+    /** Returns the step that starts a server on whose port nothing listens. */
+    Advice start(Member server);
 
     /** Like {@link #start}, for a server that may have been the primary before another one was promoted. */
-    default Suggestion startAsStandby(Member server) {
+    default Advice startAsStandby(Member server) {
+        return start(server);
+    }
+
+    /** Returns the step for a server that is silent: it may be stopped, frozen, overloaded, or out of this machine's reach. */
+    default Advice findSilent(Member server) {
         return start(server);
     }
 
@@ -88,19 +105,11 @@ public interface OperatorCommands {
      */
     Suggestion log(Member server, String file);
 
-    /**
-     * Returns the step that removes from a running server what it does not share with a primary, and makes it a standby.
-     *
-     * @param folder the server's data directory; empty if unknown
-     * @param source a connection string for the primary
-     */
-    Suggestion rewind(Member server, String folder, String source);
+    /** Returns the step that makes a running server a standby, at the cost of data. */
+    Advice rejoin(Rejoin rejoin);
 
-    /**
-     * Returns the step that replaces the data of a running server by a copy of a primary's, and makes it a standby.
-     *
-     * @param folder the server's data directory; empty if unknown
-     * @param source a connection string for the primary
-     */
-    Suggestion rebuild(Member server, String folder, String source);
+    /** Returns a database as the option {@code -d} of psql takes it. */
+    static String database(String name) {
+        return AdminSql.database(name);
+    }
 }

@@ -1,11 +1,13 @@
 package muster.postgres.status;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
+import muster.postgres.status.PostgresFinding.Kind;
 
 /**
  * Finds out why a standby has paused its replay. Resuming helps only if a person paused it: it ends a standby whose settings are too low, and it
@@ -37,12 +39,29 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             findings.add(
                     PostgresFinding.Kind.REPLAY_PAUSED,
                     "%s; it has a recovery target, at which resuming promotes it".formatted(message),
-                    commands.managerOverview().orElseGet(() -> thenRestart(standby, AdminSql.set(pause.target(), ""))));
+                    commands.managerOverview()
+                            .map(Advice::of)
+                            .orElseGet(() -> Advice.afterCheck(
+                                    sql(standby, "SHOW " + pause.target()),
+                                    "nobody needs the data as it was at that point",
+                                    new DestructiveStep(
+                                            thenRestart(standby, AdminSql.set(pause.target(), "")),
+                                            "the standby replays past it, and cannot go back"))));
         } else if (primary.isEmpty() && pause.required().isEmpty()) {
             findings.add(
                     PostgresFinding.Kind.REPLAY_PAUSED,
                     "%s; resume it only if its log does not name insufficient parameter settings".formatted(message),
-                    commands.log(standby.server(), facts.identity().log()));
+                    new ServerSteps(commands, standby).log());
+        } else if (facts.replay().delaySeconds() > 0) {
+            findings.add(
+                    Kind.REPLAY_PAUSED,
+                    message + "; a delayed standby is often paused to rescue data",
+                    Advice.afterCheck(
+                            sql(standby, "SELECT pg_last_xact_replay_timestamp()"),
+                            "nobody needs the data as it was at that time",
+                            new DestructiveStep(
+                                    sql(standby, AdminSql.RESUME_REPLAY),
+                                    "the standby replays past it, and cannot go back")));
         } else {
             findings.add(PostgresFinding.Kind.REPLAY_PAUSED, message, sql(standby, AdminSql.RESUME_REPLAY));
         }
@@ -78,15 +97,10 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
     }
 
     private Suggestion thenRestart(ServerReply standby, String... statements) {
-        return Suggestion.of("%s && %s", sql(standby, statements), restart(standby));
-    }
-
-    private Suggestion restart(ServerReply standby) {
-        ServerIdentity identity = standby.requireFacts().identity();
-        return commands.restart(standby.server(), identity.folder(), identity.programs());
+        return Suggestion.of("%s && %s", sql(standby, statements), new ServerSteps(commands, standby).restart());
     }
 
     private Suggestion sql(ServerReply server, String... statements) {
-        return commands.sql(server.server(), server.requireFacts().identity().superuser(), List.of(statements));
+        return new ServerSteps(commands, server).sql(statements);
     }
 }

@@ -4,8 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ByteSize;
+import muster.postgres.status.PostgresFinding.Kind;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;
 
@@ -51,6 +54,7 @@ final class PostgresDiagnosis {
         diagnosis.clusters();
         diagnosis.noPrimary();
         diagnosis.primaries();
+        diagnosis.risks();
         new ReachDiagnosis(cluster, commands, diagnosis.findings).check(role);
         new StandbyDiagnosis(cluster, commands, wal, diagnosis.findings).check();
         new SlotDiagnosis(cluster, commands, diagnosis.findings).check();
@@ -93,44 +97,69 @@ final class PostgresDiagnosis {
                 .orElseThrow();
         List<ServerReply> silent =
                 cluster.servers().stream().filter(server -> !server.answers()).toList();
-        String message = "every server that answers is in recovery: nothing can be written";
-        Optional<String> upstream = Optional.ofNullable(
-                        best.requireFacts().replay().upstream())
-                .map(ReplayState.Upstream::sender)
-                .filter(sender -> commands instanceof HostCommands && !sender.isEmpty() && !cluster.wasAsked(sender));
+        String message = "every server that answers is in recovery, and accepts no writes";
+        Optional<ServerReply> unasked = cluster.standbys().stream()
+                .filter(standby -> upstreamNotAsked(standby).isPresent())
+                .findFirst();
         Optional<Suggestion> manager = commands.managerOverview();
+        ServerSteps steps = new ServerSteps(commands, best);
+        DestructiveStep promote = new DestructiveStep(
+                steps.sql(AdminSql.PROMOTE),
+                "commits that %s has not received are lost, and a primary that still runs makes a split brain"
+                        .formatted(best.name()));
         if (manager.isPresent()) {
             findings.add(
-                    PostgresFinding.Kind.NO_PRIMARY,
+                    Kind.NO_PRIMARY,
                     message
                             + "; promote none by hand: their manager does, once it reaches its own store and a server that it trusts",
                     manager.get());
-        } else if (silent.isEmpty() && upstream.isPresent()) {
+        } else if (!silent.isEmpty()) {
+            ServerReply first = silent.getFirst();
             findings.add(
-                    PostgresFinding.Kind.NO_PRIMARY,
+                    Kind.NO_PRIMARY,
+                    "%s; %s may be the primary, and does not answer".formatted(message, names(silent)),
+                    Advice.afterCheck(
+                            new ReachDiagnosis(cluster, commands, findings)
+                                    .revive(first)
+                                    .next(),
+                            "%s is stopped for good; %s has the most WAL".formatted(names(silent), best.name()),
+                            promote));
+        } else if (unasked.isPresent()) {
+            String upstream = upstreamNotAsked(unasked.get()).orElseThrow();
+            findings.add(
+                    Kind.NO_PRIMARY,
                     "%s; %s follows %s, which was not queried and may be the primary"
-                            .formatted(message, best.name(), upstream.get()),
-                    ReachDiagnosis.alsoQuery(cluster, upstream.get()));
-        } else if (silent.isEmpty() && cluster.isFedFromArchive(best)) {
-            findings.add(
-                    PostgresFinding.Kind.NO_PRIMARY,
-                    "%s; the primary that fills the archive of %s was not queried".formatted(message, best.name()),
-                    Suggestion.of("only if that primary is stopped for good: %s", sql(best, AdminSql.PROMOTE)));
-        } else if (silent.isEmpty()) {
-            findings.add(
-                    PostgresFinding.Kind.NO_PRIMARY,
-                    "%s; %s has the most WAL, up to %s"
-                            .formatted(
-                                    message,
-                                    best.name(),
-                                    Lsn.format(best.requireFacts().written())),
-                    sql(best, AdminSql.PROMOTE));
+                            .formatted(message, unasked.get().name(), upstream),
+                    ReachDiagnosis.alsoQuery(cluster, upstream));
         } else {
+            // A standby does not know every server of its cluster.
             findings.add(
-                    PostgresFinding.Kind.NO_PRIMARY,
-                    "%s; if %s cannot be started again, stop it permanently and promote %s, which has the most WAL"
-                            .formatted(message, names(silent), best.name()),
-                    commands.start(silent.getFirst().server()));
+                    Kind.NO_PRIMARY,
+                    cluster.isFedFromArchive(best)
+                            ? "%s; the primary that fills the archive of %s was not queried"
+                                    .formatted(message, best.name())
+                            : "%s; %s has the most WAL, up to %s"
+                                    .formatted(
+                                            message,
+                                            best.name(),
+                                            Lsn.format(best.requireFacts().written())),
+                    Advice.afterCheck(steps.log(), "no other server of this cluster runs as a primary", promote));
+        }
+    }
+
+    private Optional<String> upstreamNotAsked(ServerReply standby) {
+        return Optional.ofNullable(standby.requireFacts().replay().upstream())
+                .map(ReplayState.Upstream::sender)
+                .filter(sender -> commands instanceof HostCommands && !sender.isEmpty() && !cluster.wasAsked(sender));
+    }
+
+    private void risks() {
+        for (ServerReply server : cluster.machines()) {
+            ServerSteps steps = new ServerSteps(commands, server);
+            new MachineDiagnosis(steps, findings).check();
+            new VacuumDiagnosis(steps, findings).check();
+            new LockDiagnosis(steps, findings).check();
+            new TableDiagnosis(steps, findings).check();
         }
     }
 
@@ -181,6 +210,7 @@ final class PostgresDiagnosis {
                                                 .collect(Collectors.joining(" and "))))
                         .orElseGet(() -> "%s both accept writes; their timeline histories show no fork".formatted(who)),
                 commands.reconcile()
+                        .map(Advice::of)
                         .orElseGet(() -> commands instanceof ManagedHostCommands managed
                                 ? managed.manager().endSplitBrain()
                                 : fence(primaries)));
@@ -204,7 +234,7 @@ final class PostgresDiagnosis {
      * Stops the writes on the primary with fewer clients, or else with less WAL. This can be undone, and keeps both branches for a
      * comparison. After that, suggests to make the same server a standby.
      */
-    private Suggestion fence(List<ServerReply> primaries) {
+    private Advice fence(List<ServerReply> primaries) {
         Optional<ServerReply> fenced = primaries.stream()
                 .filter(primary -> primary.requireFacts().readOnly())
                 .findFirst();
@@ -214,23 +244,23 @@ final class PostgresDiagnosis {
                                     primary.requireFacts().clients())
                             .thenComparing(primary -> primary.requireFacts().written(), Long::compareUnsigned))
                     .orElseThrow();
-            return sql(lesser, AdminSql.set(AdminSql.READ_ONLY, "on"), AdminSql.RELOAD);
+            return Advice.of(
+                    new ServerSteps(commands, lesser).sql(AdminSql.set(AdminSql.READ_ONLY, "on"), AdminSql.RELOAD));
         }
         ServerReply kept = primaries.stream()
                 .filter(primary -> !primary.equals(fenced.get()))
                 .findFirst()
                 .orElseThrow();
-        RejoinPlan rejoin = kept.requireFacts()
+        ServerSteps steps = new ServerSteps(commands, fenced.get());
+        Optional<TimelineHistory.Fork> fork = kept.requireFacts()
                 .ancestry()
-                .forkFrom(fenced.get().requireFacts().ancestry())
-                .map(fork -> RejoinPlan.of(fenced.get(), kept, fork, wal))
-                .orElseGet(RejoinPlan::withoutFork);
-        return Suggestion.of(
-                "save the rows that only %s has; then %s",
-                fenced.get().name(), rejoin.step(fenced.get(), kept, commands));
-    }
-
-    private Suggestion sql(ServerReply server, String... statements) {
-        return commands.sql(server.server(), server.requireFacts().identity().superuser(), List.of(statements));
+                .forkFrom(fenced.get().requireFacts().ancestry());
+        return fork.map(at -> RejoinPlan.of(fenced.get(), kept, at, wal))
+                .orElseGet(RejoinPlan::withoutFork)
+                .step(
+                        fenced.get(),
+                        kept,
+                        commands,
+                        fork.map(steps::commitsSince).orElseGet(steps::log));
     }
 }

@@ -7,9 +7,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +42,7 @@ public final class PostgresInspector implements AutoCloseable {
     private final RetentionSettings retention;
     private final OperatorCommands commands;
     private final ServerNames names;
+    private final RiskQuery riskQuery;
     private final Map<Member, Connection> kept = new ConcurrentHashMap<>();
     private final ForkWal.Source wal = new ForkWalReader(kept);
     private final Map<Member, Long> lastResponseNanos = new HashMap<>();
@@ -50,7 +54,7 @@ public final class PostgresInspector implements AutoCloseable {
      * @param access the credentials
      */
     public PostgresInspector(Endpoints endpoints, PostgresAccess access) {
-        this(endpoints, access, RetentionSettings.BY_HAND, OperatorCommands.hosts());
+        this(endpoints, access, RetentionSettings.BY_HAND, OperatorCommands.hosts(), ServerShells.NONE);
     }
 
     /**
@@ -58,13 +62,19 @@ public final class PostgresInspector implements AutoCloseable {
      * @param access the credentials
      * @param retention settings that the servers do not report
      * @param commands the commands that the status suggests
+     * @param shells the shells on the servers' machines
      */
     public PostgresInspector(
-            Endpoints endpoints, PostgresAccess access, RetentionSettings retention, OperatorCommands commands) {
+            Endpoints endpoints,
+            PostgresAccess access,
+            RetentionSettings retention,
+            OperatorCommands commands,
+            ServerShells shells) {
         this.endpoints = endpoints;
         this.members = endpoints.members().stream().distinct().toList();
         this.access = access;
         this.connections = new PostgresConnections(access);
+        this.riskQuery = new RiskQuery(connections, shells);
         this.retention = retention;
         this.commands = commands;
         this.names = new ServerNames(members, retention);
@@ -74,6 +84,7 @@ public final class PostgresInspector implements AutoCloseable {
     private record Answer(
             @Nullable ServerFacts facts,
             @Nullable ServerFailure failure,
+            ServerRisks risks,
             List<InetAddress> addresses,
             long tookNanos) {}
 
@@ -84,10 +95,19 @@ public final class PostgresInspector implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted
      */
     public PostgresStatus inspect(Duration deadline) throws InterruptedException {
+        return describe(askAll(deadline, true));
+    }
+
+    /** Returns only {@link PostgresStatus#tolerates}, which needs fewer queries. */
+    public String tolerates(Duration deadline) throws InterruptedException {
+        return describe(askAll(deadline, false)).tolerates();
+    }
+
+    private List<ServerReply> askAll(Duration deadline, boolean withRisks) throws InterruptedException {
         List<ServerReply> replies = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Answer>> answers = members.stream()
-                    .map(member -> threads.submit(() -> ask(member, deadline)))
+                    .map(member -> threads.submit(() -> ask(member, deadline, withRisks)))
                     .toList();
             for (int i = 0; i < answers.size(); i++) {
                 replies.add(reply(members.get(i), answers.get(i).get()));
@@ -95,20 +115,30 @@ public final class PostgresInspector implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException("asking a server must not fail", e.getCause());
         }
-        return describe(replies);
+        return replies;
     }
 
-    private Answer ask(Member member, Duration deadline) {
+    private Answer ask(Member member, Duration deadline, boolean withRisks) throws InterruptedException {
         long before = System.nanoTime();
         ServerFacts facts = null;
         ServerFailure failure = null;
+        boolean tlsFailed = false;
         Connection last = kept.get(member);
         try {
             facts = last == null ? queryAgain(member, deadline) : askAgain(member, last, deadline);
         } catch (SQLException e) {
             failure = ServerFailure.of(member, role(member), e, Duration.ofNanos(System.nanoTime() - before), commands);
+            tlsFailed =
+                    ServerFailure.aboutTls(e) || String.valueOf(e.getMessage()).contains("certificate");
         }
-        return new Answer(facts, failure, addresses(member), System.nanoTime() - before);
+        long took = System.nanoTime() - before;
+        ServerRisks risks = ServerRisks.NONE;
+        if (withRisks && facts != null) {
+            risks = riskQuery.ask(member, Objects.requireNonNull(kept.get(member)), facts, deadline);
+        } else if (withRisks && tlsFailed) {
+            risks = riskQuery.afterTlsFailure(member, deadline);
+        }
+        return new Answer(facts, failure, risks, addresses(member), took);
     }
 
     /** Queries on the connection of the last query. The server may have ended it since then, and accept a new one. */
@@ -168,6 +198,7 @@ public final class PostgresInspector implements AutoCloseable {
                 member,
                 answer.facts(),
                 answer.failure(),
+                answer.risks(),
                 answer.addresses(),
                 answer.tookNanos(),
                 lastResponse == null ? null : now - lastResponse);
@@ -184,7 +215,7 @@ public final class PostgresInspector implements AutoCloseable {
                 .map(reply -> reply.requireFacts().version())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        List<String> notExamined = List.of("backups", "free space");
+        List<String> notExamined = notExamined(cluster);
         return new PostgresStatus(
                 endpoints.name(),
                 version.isEmpty() ? "unknown" : version,
@@ -212,9 +243,30 @@ public final class PostgresInspector implements AutoCloseable {
                         .toList());
     }
 
+    /** Names a subject once, with its servers unless it concerns all that answer. */
+    private static List<String> notExamined(ClusterView cluster) {
+        List<ServerReply> answering =
+                cluster.machines().stream().filter(ServerReply::answers).toList();
+        Map<String, Set<String>> servers = new LinkedHashMap<>();
+        for (ServerReply server : answering) {
+            Stream.concat(server.risks().survey().notExamined().stream(), server.risks().notExamined().stream())
+                    .forEach(subject -> servers.computeIfAbsent(subject, _ -> new LinkedHashSet<>())
+                            .add(server.name()));
+        }
+        List<String> subjects = new ArrayList<>(List.of("backups"));
+        servers.forEach((subject, where) -> subjects.add(
+                RiskQuery.OF_EACH_SERVER.contains(subject) && where.size() < answering.size()
+                        ? "%s at %s".formatted(subject, String.join(" and ", where))
+                        : subject));
+        if (cluster.primaries().isEmpty() && !answering.isEmpty()) {
+            subjects.add("what can stop the primary's writes");
+        }
+        return subjects;
+    }
+
     private static List<String> next(List<PostgresFinding> findings) {
         return findings.stream()
-                .filter(finding -> finding.kind().severity() != PostgresFinding.Severity.NOTE)
+                .filter(finding -> finding.kind().severity().changesExit())
                 .map(PostgresFinding::next)
                 .filter(Objects::nonNull)
                 .distinct()

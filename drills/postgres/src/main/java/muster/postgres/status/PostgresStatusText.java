@@ -127,7 +127,11 @@ final class PostgresStatusText {
         ReplayState.Stream stream = facts.replay().stream();
         String slot = facts.replay().slotWanted();
         return stream == null
-                ? "%s without an upstream server; it has %s".formatted(standby.name(), Lsn.format(facts.written()))
+                ? "%s %s; it has %s"
+                        .formatted(
+                                standby.name(),
+                                facts.monitors() ? "does not stream" : "hides its stream from this role",
+                                Lsn.format(facts.written()))
                 : "%s from %s%s, received %s"
                         .formatted(
                                 standby.name(),
@@ -140,7 +144,10 @@ final class PostgresStatusText {
         if (primaries.isEmpty()) {
             return "none: no primary answers";
         }
-        return primaries.stream().map(this::commits).collect(Collectors.joining("; "));
+        return primaries.stream()
+                .map(primary ->
+                        commits(primary) + (primary.requireFacts().commits().flushes() ? "" : "; fsync is off"))
+                .collect(Collectors.joining("; "));
     }
 
     private String commits(ServerReply primary) {
@@ -150,9 +157,10 @@ final class PostgresStatusText {
             return "at %s do not wait (synchronous_commit is off)".formatted(primary.name());
         }
         if (!commits.synchronous()) {
-            return "at %s wait only for its local disk (%s)"
+            return "at %s %s (%s)"
                     .formatted(
                             primary.name(),
+                            commits.flushes() ? "wait only for its local disk" : "do not wait",
                             commits.synchronousNames().isEmpty()
                                     ? "synchronous_standby_names is empty"
                                     : "synchronous_commit is " + commits.level());
@@ -243,6 +251,9 @@ final class PostgresStatusText {
                             otherReceivers(primary).stream()
                                     .map(PostgresStatusText::describe)
                                     .collect(Collectors.joining(" and ")));
+        }
+        if (!hidden && cluster.servers().size() > 1) {
+            return "no loss: no standby follows %s".formatted(primary.name());
         }
         return hidden
                 ? "unknown: not every server could be checked"

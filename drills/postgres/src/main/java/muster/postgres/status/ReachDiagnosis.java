@@ -2,11 +2,12 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
+import muster.postgres.status.PostgresFinding.Kind;
 
 /**
  * Explains which servers did not report their status, and why.
@@ -72,14 +73,35 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
     }
 
     private void down(ServerReply reply, ServerFailure failure) {
+        Suggestion remedy = failure.remedy();
+        String causes = failure.refused() || remedy != null || !commands.onHosts()
+                ? ""
+                : "; it may be stopped, frozen, overloaded, or out of this machine's reach";
+        String receiver = cluster.standbys().stream()
+                .filter(standby -> standby.requireFacts().replay().stream() != null
+                        && cluster.sender(standby).filter(reply::equals).isPresent())
+                .map(standby -> "; %s still has a stream from it".formatted(standby.name()))
+                .findFirst()
+                .orElse("");
+        findings.add(
+                Kind.SERVER_DOWN,
+                "%s: %s%s%s".formatted(reply.name(), failure.message(), causes, receiver),
+                revive(reply));
+    }
+
+    /** Returns the step for a server that does not answer. */
+    Advice revive(ServerReply reply) {
+        ServerFailure failure = reply.requireFailure();
+        if (failure.remedy() != null) {
+            return Advice.of(failure.remedy());
+        }
+        if (!failure.refused()) {
+            return commands.findSilent(reply.server());
+        }
         // Without standby.signal, a former primary starts as a second one.
         boolean failedOver = cluster.primaries().stream()
                 .anyMatch(primary -> primary.requireFacts().timeline() > 1);
-        Suggestion start = failedOver ? commands.startAsStandby(reply.server()) : commands.start(reply.server());
-        findings.add(
-                PostgresFinding.Kind.SERVER_DOWN,
-                "%s: %s".formatted(reply.name(), failure.message()),
-                Objects.requireNonNullElse(failure.remedy(), start));
+        return failedOver ? commands.startAsStandby(reply.server()) : commands.start(reply.server());
     }
 
     /** Returns the command that queries the same servers and one more. */
@@ -137,7 +159,7 @@ record ReachDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
             findings.add(
                     PostgresFinding.Kind.NOT_READY,
                     "%s runs, but has no connection left: %s".formatted(reply.name(), message),
-                    commands.sql(reply.server(), ServerFailure.ANY_SUPERUSER, List.of(AdminSql.END_IDLE_SESSIONS)));
+                    WriteDiagnosis.endIdleSessions(commands, reply, ServerFailure.ANY_SUPERUSER));
         }
     }
 

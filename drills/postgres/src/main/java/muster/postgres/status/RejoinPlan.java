@@ -2,6 +2,7 @@ package muster.postgres.status;
 
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
 import muster.postgres.wal.LastCheckpoint;
 import muster.postgres.wal.Lsn;
@@ -59,18 +60,21 @@ record RejoinPlan(List<String> obstacles, String doubt) {
                 : "pg_rewind, or a new copy of the data if pg_rewind refuses (not checked: %s)".formatted(doubt);
     }
 
-    /** Returns the step that makes the server follow the primary. */
-    Suggestion step(ServerReply server, ServerReply primary, OperatorCommands commands) {
-        String folder = server.requireFacts().identity().folder();
-        String source = AdminSql.connection(
-                primary.server().client(), primary.requireFacts().identity().superuser());
-        Suggestion rebuild = commands.rebuild(server.server(), folder, source);
-        if (!obstacles.isEmpty()) {
-            return rebuild;
-        }
-        Suggestion rewind = commands.rewind(server.server(), folder, source);
-        return doubt.isEmpty() || rewind.text().equals(rebuild.text())
-                ? rewind
-                : Suggestion.of("%s; if it refuses: %s", rewind, rebuild);
+    /**
+     * Returns the step that makes the server follow the primary.
+     *
+     * @param check shows what only the server has
+     */
+    Advice step(ServerReply server, ServerReply primary, OperatorCommands commands, Suggestion check) {
+        Rejoin.Way way = !obstacles.isEmpty()
+                ? Rejoin.Way.COPY
+                : doubt.isEmpty() ? Rejoin.Way.REWIND : Rejoin.Way.REWIND_OR_COPY;
+        return commands.rejoin(Rejoin.of(
+                server,
+                primary,
+                way,
+                "the commits that only %s has are lost".formatted(server.name()),
+                step -> Advice.afterCheck(
+                        check, "it has no commit of its own, or you have saved its rows (pg_dump)", step)));
     }
 }

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.ServerNames;
 import muster.postgres.wal.Lsn;
@@ -22,6 +24,8 @@ final class ReplayQuery {
     private static final Duration WATCHED = Duration.ofSeconds(1);
 
     private static final int USUAL_PORT = 5432;
+    private static final Pattern SINGLE_HOST = Pattern.compile(
+            "postgres(?:ql)?://(?:[^/?@]*@)?([A-Za-z0-9][\\w.-]*)(?::(\\d{1,5}))?(?:[/?](?!.*\\b(?:host|port)=).*)?");
     private static final Duration PERIOD = Duration.ofMillis(50);
 
     private static final String SETTINGS = """
@@ -97,7 +101,13 @@ final class ReplayQuery {
             return null;
         }
         if (setting.matches("postgres(ql)?://.*")) {
-            return new ReplayState.Upstream("", "", setting.contains("?") ? "&" : "?");
+            Matcher address = SINGLE_HOST.matcher(setting);
+            String sender = address.matches()
+                    ? names.at(
+                            address.group(1),
+                            address.group(2) == null ? USUAL_PORT : Integer.parseInt(address.group(2)))
+                    : "";
+            return new ReplayState.Upstream(sender, "", setting.contains("?") ? "&" : "?");
         }
         ConnectionString login = ConnectionString.parse(setting).orElse(ConnectionString.empty());
         String host = login.get("host");

@@ -61,8 +61,9 @@ record ServerFacts(
      * @param longestWaitSeconds the duration of the longest such wait; 0 if there is none
      * @param synchronousNames {@code synchronous_standby_names}
      * @param level the default of {@code synchronous_commit}, which a session can override
+     * @param flushes {@code fsync}
      */
-    record Commits(int waiters, double longestWaitSeconds, String synchronousNames, String level) {
+    record Commits(int waiters, double longestWaitSeconds, String synchronousNames, String level, boolean flushes) {
 
         /** Replaces line breaks in the names. */
         Commits {
@@ -126,8 +127,17 @@ record ServerFacts(
      * @param walStatus {@code reserved}, {@code extended}, {@code unreserved} or {@code lost}; null if the slot reserves no WAL yet
      * @param retained the WAL in bytes that the server keeps for it
      * @param excessive true if this is more than the server would keep without the slot
+     * @param logical true if it serves a subscriber or another decoder
+     * @param bounded true if {@code max_slot_wal_keep_size} limits what it retains
      */
-    record Slot(String name, boolean active, @Nullable String walStatus, long retained, boolean excessive) {
+    record Slot(
+            String name,
+            boolean active,
+            @Nullable String walStatus,
+            long retained,
+            boolean excessive,
+            boolean logical,
+            boolean bounded) {
 
         /** Replaces line breaks in the name. */
         Slot {

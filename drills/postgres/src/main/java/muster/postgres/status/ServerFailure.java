@@ -20,9 +20,10 @@ import org.postgresql.util.PSQLException;
  * @param contact how it answered; never {@link Reachability#ANSWERS}
  * @param message the error of the server or of the driver
  * @param remedy what the operator can do about it; null if the error does not tell
+ * @param refused true if its host said that nothing listens on the port, which a time-out does not show
  */
 record ServerFailure(
-        Reachability contact, String message, @Nullable Suggestion remedy) {
+        Reachability contact, String message, @Nullable Suggestion remedy, boolean refused) {
 
     /**
      * The SQLSTATE of protocol violations. PgBouncer uses it for most of its own errors. A PostgreSQL server never returns it to a client
@@ -45,6 +46,10 @@ record ServerFailure(
 
     /** The usual name of the superuser, for servers that do not tell theirs. */
     static final String ANY_SUPERUSER = "postgres";
+
+    ServerFailure(Reachability contact, String message, @Nullable Suggestion remedy) {
+        this(contact, message, remedy, false);
+    }
 
     /**
      * Classifies an error.
@@ -94,7 +99,13 @@ record ServerFailure(
                 if (state.startsWith("28") || state.equals(REJECTED) || state.equals(NOT_ALLOWED)) {
                     yield new ServerFailure(Reachability.LOGIN_REFUSED, message, login(server, role, error, commands));
                 }
-                yield new ServerFailure(fromServer(error) ? Reachability.FAILS : Reachability.NO_ANSWER, message, null);
+                yield new ServerFailure(
+                        fromServer(error) ? Reachability.FAILS : Reachability.NO_ANSWER,
+                        message,
+                        null,
+                        PostgresOutcomes.connectionRefused(error)
+                                && !message.contains("timed out")
+                                && !message.contains("unreachable"));
             }
         };
     }
@@ -135,7 +146,7 @@ record ServerFailure(
     }
 
     /** The driver has no SQLSTATE for certificates that it cannot read or verify. */
-    private static boolean aboutTls(SQLException error) {
+    static boolean aboutTls(SQLException error) {
         String text = String.valueOf(error.getMessage());
         return caused(error, SSLException.class) || text.contains("SSL") || text.contains("hostnameverifier");
     }

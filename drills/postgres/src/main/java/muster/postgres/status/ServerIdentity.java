@@ -12,6 +12,7 @@ import muster.engine.command.ForeignText;
  * @param clusterName {@code cluster_name}, which a standby uses as its {@code application_name} by default
  * @param superuser a role that may change the server
  * @param log the path of its log file; empty if it does not write one itself
+ * @param stderrBytes the size of the file to which it writes its standard error; 0 if that is no file, or if the role may not see it
  * @param programs the folder of its programs; empty if the role may not read it
  */
 record ServerIdentity(
@@ -22,6 +23,7 @@ record ServerIdentity(
         String clusterName,
         String superuser,
         String log,
+        long stderrBytes,
         String programs) {
 
     /** Replaces line breaks in the server's texts, so that each fits on one line. */

@@ -13,7 +13,6 @@ import muster.engine.command.ForeignText;
  * What can stop a server's writes, now or later.
  *
  * @param connections its client connections
- * @param oldest the database with the oldest unfrozen transaction ID
  * @param archive its WAL archive
  * @param readOnlyDatabase the queried database, if it has a setting of its own that makes it read-only; otherwise empty
  * @param sizes its values of {@link #SHARED_SIZES}
@@ -21,7 +20,7 @@ import muster.engine.command.ForeignText;
  */
 record ServerLimits(
         Connections connections,
-        TransactionAge oldest,
+
         Archive archive,
         String readOnlyDatabase,
         Map<String, Integer> sizes,
@@ -35,20 +34,22 @@ record ServerLimits(
             "max_prepared_transactions",
             "max_locks_per_transaction");
 
+    /** The sessions of which nothing but the connection is lost if they end. */
+    static final String IDLE =
+            "state = 'idle' AND backend_type = 'client backend' AND pid NOT IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND pid > 0)";
+
     private static final String LIMITS = """
             SELECT (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend') AS connected,
+                (SELECT count(*) FROM pg_stat_activity WHERE %s) AS idle,
                 current_setting('max_connections')::integer AS most,
                 (SELECT sum(setting::integer) FROM pg_settings
                     WHERE name IN ('superuser_reserved_connections', 'reserved_connections')) AS reserved,
-                d.datname, age(d.datfrozenxid) AS xid_age, current_setting('autovacuum_freeze_max_age')::bigint AS freeze_age,
                 pg_size_bytes(current_setting('wal_segment_size')) AS segment_bytes,
                 pg_size_bytes(current_setting('max_wal_size')) AS max_wal_bytes,
-                (SELECT last_failed_time > coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver)
-                    OR (current_setting('archive_command') = '' AND coalesce(current_setting('archive_library', true), '') = '')
-                    AS archive_fails,
+                (SELECT last_failed_time > coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver) AS archive_fails,
+                (SELECT bool_and(setting = '') FROM pg_settings WHERE name IN ('archive_command', 'archive_library')) AS archive_unset,
                 (SELECT current_database() FROM pg_settings
-                    WHERE name = 'default_transaction_read_only' AND source = 'database' AND setting = 'on') AS read_only_database
-            FROM pg_database d ORDER BY age(d.datfrozenxid) DESC LIMIT 1""";
+                    WHERE name = 'default_transaction_read_only' AND source = 'database' AND setting = 'on') AS read_only_database""".formatted(IDLE);
 
     private static final String SIZES =
             "SELECT name, setting::integer, source = 'command line' FROM pg_settings WHERE name IN ('%s')"
@@ -63,28 +64,19 @@ record ServerLimits(
 
     /**
      * @param used the number of client sessions
+     * @param idle how many of them have neither a transaction nor an advisory lock
      * @param ordinary how many may exist before only superusers get in
      * @param most {@code max_connections}
      */
-    record Connections(int used, int ordinary, int most) {}
-
-    /**
-     * @param age the number of transactions since its oldest unfrozen one
-     * @param freezeAge the age at which autovacuum freezes a table
-     */
-    record TransactionAge(String database, long age, long freezeAge) {
-        /** Replaces line breaks in the name. */
-        TransactionAge {
-            database = ForeignText.line(database);
-        }
-    }
+    record Connections(int used, int idle, int ordinary, int most) {}
 
     /**
      * @param waitingBytes the WAL that waits to be archived; 0 if the role may not see it
      * @param usualBytes {@code max_wal_size}
-     * @param fails true if the last attempt failed, or if nothing is set that could archive
+     * @param fails true if the last attempt failed
+     * @param unset true if nothing is set that could archive
      */
-    record Archive(long waitingBytes, long usualBytes, boolean fails) {}
+    record Archive(long waitingBytes, long usualBytes, boolean fails, boolean unset) {}
 
     /** @param unarchivedFiles the number of WAL files that wait to be archived */
     static ServerLimits ask(Statement statement, long unarchivedFiles) throws SQLException {
@@ -100,12 +92,12 @@ record ServerLimits(
             row.next();
             int most = row.getInt("most");
             return new ServerLimits(
-                    new Connections(row.getInt("connected"), most - row.getInt("reserved"), most),
-                    new TransactionAge(row.getString("datname"), row.getLong("xid_age"), row.getLong("freeze_age")),
+                    new Connections(row.getInt("connected"), row.getInt("idle"), most - row.getInt("reserved"), most),
                     new Archive(
                             unarchivedFiles * row.getLong("segment_bytes"),
                             row.getLong("max_wal_bytes"),
-                            row.getBoolean("archive_fails")),
+                            row.getBoolean("archive_fails"),
+                            row.getBoolean("archive_unset")),
                     Objects.requireNonNullElse(row.getString("read_only_database"), ""),
                     sizes,
                     SHARED_SIZES.stream()

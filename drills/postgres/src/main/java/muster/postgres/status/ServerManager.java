@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
@@ -183,10 +185,12 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
     }
 
     /** Returns the step that replaces the server's data by a copy of the primary's. */
-    public Suggestion reinitialize() {
-        return kind == Kind.PATRONI
-                ? forMember("reinit")
-                : Suggestion.of("let %s replace its data by a copy of the primary's (%s)", title, overview());
+    public DestructiveStep reinitialize(String cost) {
+        return new DestructiveStep(
+                kind == Kind.PATRONI
+                        ? forMember("reinit")
+                        : Suggestion.of("let %s replace its data by a copy of the primary's (%s)", title, overview()),
+                cost);
     }
 
     /** Returns the same manager without the name of a member. */
@@ -194,11 +198,13 @@ public record ServerManager(Kind kind, String title, String evidence, String clu
         return new ServerManager(kind, title, evidence, cluster, "");
     }
 
-    /** Returns the steps that leave one of two primaries. */
-    public Suggestion endSplitBrain() {
-        return Suggestion.of(
-                "find the leader (%s); save the rows that only the other server has (pg_dump); then, for that one: %s",
-                overview(), reinitialize());
+    /** Returns the steps that leave one of two primaries: this manager's member gives up its data, or else one that the person names. */
+    public Advice endSplitBrain() {
+        return Advice.afterCheck(
+                overview(),
+                "%s is not the leader, and you have saved the rows that only it has (pg_dump)"
+                        .formatted(member.isEmpty() ? "the member that you name" : member),
+                reinitialize("its commits since the fork are lost"));
     }
 
     /** Returns the systemd unit that starts the manager, and with it the server; empty if there is no usual one. */

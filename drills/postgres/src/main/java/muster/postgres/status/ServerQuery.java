@@ -28,7 +28,7 @@ final class ServerQuery {
                 w.status, w.sender_host, w.sender_port, w.received_tli,
                 a.waiters, a.longest, a.clients,
                 current_setting('synchronous_standby_names') AS synchronous_names,
-                current_setting('synchronous_commit') AS commit_level,
+                current_setting('synchronous_commit') AS commit_level, current_setting('fsync') = 'on' AS flushes,
                 current_setting('wal_log_hints') = 'on' AS hints_logged,
                 current_setting('data_checksums') = 'on' AS checksums,
                 current_setting('full_page_writes') = 'on' AS full_page_writes,
@@ -64,7 +64,8 @@ final class ServerQuery {
 
     /** Without the slot, the server keeps {@code wal_keep_size}, and the segment that it writes. */
     private static final String SLOTS = """
-            SELECT s.slot_name, s.active, s.wal_status, s.retained,
+            SELECT s.slot_name, s.active, s.wal_status, s.retained, s.slot_type = 'logical' AS logical,
+                current_setting('max_slot_wal_keep_size') <> '-1' AS bounded,
                 s.retained > (SELECT sum(setting::bigint * CASE name WHEN 'wal_keep_size' THEN 1048576 ELSE 1 END)
                     FROM pg_settings WHERE name IN ('wal_keep_size', 'wal_segment_size')) AS excessive
             FROM (SELECT *, coalesce(pg_wal_lsn_diff(CASE WHEN pg_is_in_recovery()
@@ -76,6 +77,7 @@ final class ServerQuery {
             "SELECT min(substr(name, 9)) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'";
 
     private static final String LOG_FILE = "SELECT pg_current_logfile()";
+    private static final String STDERR = "SELECT (pg_stat_file('/proc/self/fd/2', true)).size";
     private static final String PROGRAMS = "SELECT setting FROM pg_config WHERE name = 'BINDIR'";
     private static final String UNARCHIVED = """
             SELECT count(*) FROM pg_ls_archive_statusdir()
@@ -115,6 +117,7 @@ final class ServerQuery {
         String oldest = permitted(OLDEST_LOG);
         String log = permitted(LOG_FILE);
         String programs = Objects.requireNonNullElse(permitted(PROGRAMS), "");
+        long stderr = Long.parseLong(Objects.requireNonNullElse(log == null ? permitted(STDERR) : null, "0"));
         ServerLimits limits =
                 ServerLimits.ask(statement, Long.parseLong(Objects.requireNonNullElse(permitted(UNARCHIVED), "0")));
         ServerManager manager =
@@ -124,7 +127,7 @@ final class ServerQuery {
             row.next();
             boolean recovering = row.getBoolean("recovering");
             facts = new ServerFacts(
-                    identity(system, row, log, programs),
+                    identity(system, row, log, stderr, programs),
                     text(row, "version").split(" ", 2)[0],
                     row.getBoolean("monitors"),
                     recovering,
@@ -137,7 +140,8 @@ final class ServerQuery {
                             row.getInt("waiters"),
                             row.getDouble("longest"),
                             text(row, "synchronous_names"),
-                            text(row, "commit_level")),
+                            text(row, "commit_level"),
+                            row.getBoolean("flushes")),
                     row.getInt("clients"),
                     standbys,
                     slots,
@@ -156,8 +160,8 @@ final class ServerQuery {
                 : facts;
     }
 
-    private static ServerIdentity identity(String system, ResultSet row, @Nullable String log, String programs)
-            throws SQLException {
+    private static ServerIdentity identity(
+            String system, ResultSet row, @Nullable String log, long stderr, String programs) throws SQLException {
         String folder = text(row, "folder");
         String file = Objects.requireNonNullElse(log, "");
         return new ServerIdentity(
@@ -168,6 +172,7 @@ final class ServerQuery {
                 text(row, "cluster_name"),
                 text(row, "superuser"),
                 file.isEmpty() || file.startsWith("/") ? file : folder + "/" + file,
+                stderr,
                 programs);
     }
 
@@ -219,7 +224,9 @@ final class ServerQuery {
                         row.getBoolean("active"),
                         row.getString("wal_status"),
                         row.getLong("retained"),
-                        row.getBoolean("excessive")));
+                        row.getBoolean("excessive"),
+                        row.getBoolean("logical"),
+                        row.getBoolean("bounded")));
             }
         }
         return slots;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param server the server
  * @param facts the reported status; null if the server did not report it
  * @param failure why the server did not report its status; null if it did
+ * @param risks what else can stop its writes
  * @param addresses the IP addresses of the server
  * @param tookNanos the duration of the query, including the connection if a new one was opened
  * @param ageNanos the time since the server's last answer; null if it has never answered this command
@@ -20,6 +21,7 @@ record ServerReply(
         Member server,
         @Nullable ServerFacts facts,
         @Nullable ServerFailure failure,
+        ServerRisks risks,
         List<InetAddress> addresses,
         long tookNanos,
         @Nullable Long ageNanos) {

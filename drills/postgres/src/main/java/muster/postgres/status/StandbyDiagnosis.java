@@ -1,10 +1,11 @@
 package muster.postgres.status;
 
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
+import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
 import muster.engine.history.ByteSize;
+import muster.postgres.status.PostgresFinding.Kind;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;
 
@@ -25,6 +26,32 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                 stream(standby, facts);
             }
             replay(standby, facts);
+            behind(standby, facts);
+        }
+    }
+
+    private void behind(ServerReply standby, ServerFacts facts) {
+        Optional<ServerReply> sender = cluster.link(standby).map(ClusterView.Link::sender);
+        if (sender.isEmpty() || cluster.divergence(standby).isPresent()) {
+            return;
+        }
+        long missing = sender.get().requireFacts().written() - facts.written();
+        long unreplayed = facts.written() - facts.replayed();
+        long far = SlotDiagnosis.far(sender.get());
+        ReplayState replay = facts.replay();
+        // With a slot, the finding about the slot has these bytes.
+        if (missing > far && replay.slotWanted().isEmpty()) {
+            findings.add(
+                    Kind.FAR_BEHIND,
+                    "%s is connected, but has not received the last %s of WAL, which a failover would lose"
+                            .formatted(standby.name(), ByteSize.describe(missing)),
+                    new ServerSteps(commands, sender.get()).showReceivers());
+        } else if (unreplayed > far && replay.pause() == null && replay.stall() == null && replay.delaySeconds() == 0) {
+            findings.add(
+                    Kind.FAR_BEHIND,
+                    "%s has yet to replay %s of WAL, for which a promotion would wait"
+                            .formatted(standby.name(), ByteSize.describe(unreplayed)),
+                    new ServerSteps(commands, sender.get()).showReceivers());
         }
     }
 
@@ -43,7 +70,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                 && stream.timeline() < primary.get().requireFacts().timeline()) {
             findings.add(
                     PostgresFinding.Kind.ZOMBIE_STANDBY,
-                    "%s streams timeline %d from %s, and the primary %s is on %d: it serves diverged data"
+                    "%s streams timeline %d from %s, and the primary %s is on %d: it gets none of its writes"
                             .formatted(
                                     standby.name(),
                                     stream.timeline(),
@@ -66,7 +93,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                                 fork,
                                 primary.name(),
                                 rejoin.describe()),
-                rejoin.step(standby, primary, commands));
+                rejoin.step(standby, primary, commands, new ServerSteps(commands, standby).commitsSince(fork)));
     }
 
     private void silent(ServerReply standby, ServerFacts facts, Optional<ServerReply> primary) {
@@ -86,7 +113,12 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                                     Lsn.format(facts.written()),
                                     primary.orElseThrow().name(),
                                     Lsn.format(oldest.get())),
-                    commands.rebuild(standby.server(), facts.identity().folder(), source(primary.orElseThrow())));
+                    commands.rejoin(Rejoin.of(
+                            standby,
+                            primary.orElseThrow(),
+                            Rejoin.Way.COPY,
+                            "its data is replaced",
+                            step -> Advice.proven(step, "it has no WAL of its own, so a new copy loses no commit"))));
             return;
         }
         if (cluster.isFedFromArchive(standby)) {
@@ -105,15 +137,18 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
         } else if (primary.isPresent() && followsSilentServer(replay)) {
             findings.add(
                     PostgresFinding.Kind.ZOMBIE_STANDBY,
-                    message + " (its upstream server is down)",
+                    message + " (its upstream server does not answer)",
                     follow(standby, primary.get()));
-        } else if (primary.isPresent() && SlotDiagnosis.lacks(primary.get(), replay.slotWanted())) {
+        } else if (cluster.sender(standby)
+                .filter(sender -> SlotDiagnosis.lacks(sender, replay.slotWanted()))
+                .isPresent()) {
             findings.add(PostgresFinding.Kind.ZOMBIE_STANDBY, message);
         } else {
             findings.add(
                     PostgresFinding.Kind.ZOMBIE_STANDBY,
-                    message,
-                    commands.log(standby.server(), facts.identity().log()));
+                    message
+                            + ". Likely causes: the password of its replication role, pg_hba.conf of its upstream server, the address in primary_conninfo, TLS, or the network. Its log tells which",
+                    new ServerSteps(commands, standby).log());
         }
     }
 
@@ -156,8 +191,8 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                                     stall.waitsFor().isEmpty() ? "" : ": it waits for " + stall.waitsFor(),
                                     blocker == null ? "" : ", held by the session with process " + blocker),
                     blocker == null
-                            ? commands.log(standby.server(), facts.identity().log())
-                            : sql(standby, AdminSql.endSession(blocker)));
+                            ? Advice.of(new ServerSteps(commands, standby).log())
+                            : new ServerSteps(commands, standby).endSession(blocker.toString()));
         }
     }
 
@@ -171,12 +206,7 @@ record StandbyDiagnosis(ClusterView cluster, OperatorCommands commands, ForkWal.
                 .orElseGet(() -> sql(standby, AdminSql.follow(address, role), AdminSql.RELOAD));
     }
 
-    private static String source(ServerReply primary) {
-        return AdminSql.connection(
-                primary.server().client(), primary.requireFacts().identity().superuser());
-    }
-
     private Suggestion sql(ServerReply server, String... statements) {
-        return commands.sql(server.server(), server.requireFacts().identity().superuser(), List.of(statements));
+        return new ServerSteps(commands, server).sql(statements);
     }
 }

@@ -2,6 +2,7 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Optional;
+import muster.engine.history.ByteSize;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
@@ -97,10 +98,11 @@ final class StatusRows {
     }
 
     private static String describe(ServerFacts.Slot slot) {
-        return "%s (%s, WAL %s)"
+        return "%s (%s, WAL %s%s)"
                 .formatted(
                         slot.name(),
                         slot.active() ? "in use" : "not in use",
-                        slot.walStatus() == null ? "not kept yet" : slot.walStatus());
+                        slot.walStatus() == null ? "not kept yet" : slot.walStatus(),
+                        slot.excessive() ? ", keeps " + ByteSize.describe(slot.retained()) : "");
     }
 }

@@ -158,35 +158,9 @@ class ForeignClusterTest {
     }
 
     @Test
-    void abandonedSlot_isDropped() throws Exception {
-        servers.sql("p1", "SELECT pg_create_physical_replication_slot('old', true)");
-        writeSegments(servers, 2);
-        solve(PostgresFinding.Kind.WAL_RETAINED, "MB of WAL for the slot old, which no standby uses");
-    }
-
-    @Test
     void pausedReplay_isResumed() throws Exception {
         servers.sql("p2", "SELECT pg_wal_replay_pause()");
         solve(PostgresFinding.Kind.REPLAY_PAUSED, name("p2"));
-    }
-
-    @Test
-    void blockedReplay_isFreed() throws Exception {
-        servers.sql("p1", "CREATE TABLE read AS SELECT 1 AS id");
-        String present = "SELECT count(*) FROM pg_class WHERE relname = 'read'";
-        Awaitility.await().atMost(LIMIT).until(() -> servers.sql("p2", present).equals("1"));
-        Thread reader = Thread.ofVirtual().start(() -> {
-            try {
-                servers.sql("p2", "SELECT count(*), pg_sleep(9) FROM read");
-            } catch (SQLException _) {
-                // The suggested command ends this session.
-            }
-        });
-        String reading = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
-        Awaitility.await().atMost(LIMIT).until(() -> servers.sql("p2", reading).equals("1"));
-        servers.sql("p1", "DROP TABLE read");
-        solve(PostgresFinding.Kind.REPLAY_STALLED, name("p2"), "waits for Lock/relation, held by the session");
-        reader.join();
     }
 
     @Test

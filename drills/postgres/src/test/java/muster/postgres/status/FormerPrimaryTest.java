@@ -60,6 +60,7 @@ class FormerPrimaryTest {
                 assertThat(finding.message()).contains(reason);
             });
             next.addAll(status.next());
+            next.add(status.lastResorts().getFirst().command());
         });
         servers.stop("p1");
         return next.getLast();

@@ -22,9 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Types each step of the status that changes something, in the state that prints it. {@link ForeignClusterTest} and {@link FormerPrimaryTest} type
- * those for a blocked replay, a missing slot, a rewind and a new copy.
- */
+ * Types the steps for replay, failover and refused writes, in the states that print them. */
 @Tag("servers")
 class NextStepsTest {
 
@@ -34,6 +32,7 @@ class NextStepsTest {
 
     @ParameterizedTest
     @MethodSource("muster.postgres.NewerServers#andInstalled")
+    @Cures(Kind.REPLAY_PAUSED)
     void pausedReplay_isResumedOnlyIfThatIsHarmless(Path programs) throws Exception {
         try (TypedSteps cluster = new TypedSteps(PostgresServers.start(programs, 2))) {
             cluster.servers.sql("p2", "SELECT pg_wal_replay_pause()");
@@ -49,11 +48,13 @@ class NextStepsTest {
             cluster.restartWith("p2", "recovery_target_name = 'here'");
             cluster.servers.sql("p1", "SELECT pg_create_restore_point('here')");
             cluster.servers.sql("p1", "CREATE TABLE later ()");
-            cluster.solve(Kind.REPLAY_PAUSED, "resuming promotes it");
+            cluster.cureByLastResort(Kind.REPLAY_PAUSED, "resuming promotes it", "here");
+            cluster.awaitHealthy();
         }
     }
 
     @Test
+    @Cures({Kind.READ_ONLY, Kind.NO_CONNECTION, Kind.COMMITS_WAIT})
     void refusedWrites_areAcceptedAfterTheStep() throws Exception {
         try (TypedSteps cluster = new TypedSteps(PostgresServers.start(3))) {
             cluster.restartWith("p1", "max_connections = 8");
@@ -88,21 +89,24 @@ class NextStepsTest {
                         .contains("any 1 of p2, p3");
             }
             cluster.set("p1", "synchronous_standby_names = 'ANY 3 (p2, p3, gone)'");
-            cluster.solve(Kind.COMMITS_WAIT, "needs 3 synchronous standbys, and has 2");
+            cluster.cureByLastResort(Kind.COMMITS_WAIT, "needs 3 synchronous standbys, and has 2", "quorum");
             assertThat(cluster.servers.sql("p1", "SHOW synchronous_standby_names"))
                     .isEqualTo("ANY 2 (p2, p3, gone)");
             cluster.set("p1", "synchronous_standby_names = 'gone'");
-            cluster.solve(Kind.COMMITS_WAIT, "no synchronous standby");
+            cluster.solve(Kind.COMMITS_WAIT, "p3 streams under the name p3, which the setting does not have");
+            assertThat(cluster.servers.sql("p1", "SHOW synchronous_standby_names"))
+                    .isEqualTo("FIRST 1 (gone, \"p2\", \"p3\")");
             assertThat(cluster.servers.sql("p1", "CREATE TABLE written ()")).isEmpty();
         }
     }
 
     @Test
+    @Cures({Kind.NO_PRIMARY, Kind.ZOMBIE_STANDBY, Kind.SLOT})
     void failover_isGuidedToOnePrimaryThatAllFollow() throws Exception {
         try (TypedSteps cluster = new TypedSteps(PostgresServers.start(3))) {
             PostgresServers servers = cluster.servers;
             cluster.stop("p1");
-            cluster.solve(Kind.NO_PRIMARY, "cannot be started again");
+            cluster.solve(Kind.NO_PRIMARY, "p1 may be the primary");
 
             cluster.stop("p1");
             List<Member> standbys = servers.members().subList(1, 3);
@@ -115,21 +119,21 @@ class NextStepsTest {
                             .asString()
                             .startsWith("muster status"));
             cluster.set("p2", "primary_conninfo = ''");
-            cluster.type(TypedSteps.await(
-                            standbys,
-                            PostgresAccess.lab(),
-                            status -> assertThat(status.next()).anyMatch(step -> step.contains("pg_promote")))
-                    .next()
-                    .getFirst());
+            cluster.set("p3", "primary_conninfo = ''");
+            cluster.asked = standbys;
+            String promote = cluster.check(Kind.NO_PRIMARY, "p2 has the most WAL", "LOG");
+            cluster.type(promote + " && " + promote);
+            cluster.awaitGone(Kind.NO_PRIMARY, "");
+            cluster.asked = servers.members();
 
             cluster.set(
                     "p3",
                     "primary_conninfo = 'host=127.0.0.1 port=%d user=muster password=secret application_name=own'"
                             .formatted(servers.member("p1").client().getPort()));
-            String follow = cluster.step(Kind.ZOMBIE_STANDBY, "its upstream server is down");
+            String follow = cluster.step(Kind.ZOMBIE_STANDBY, "its upstream server does not answer");
             assertThat(follow).doesNotContain("secret");
             cluster.type(follow);
-            cluster.type(cluster.step(Kind.SLOT, "p3 asks p2"));
+            cluster.cure(Kind.SLOT, "p3 asks p2");
             cluster.await(status -> assertThat(status.summary()).endsWith("1 of 2 standbys follow"));
             assertThat(servers.sql("p3", "SHOW primary_conninfo")).contains("password=secret application_name=own");
 
@@ -148,6 +152,7 @@ class NextStepsTest {
     }
 
     @Test
+    @Cures({Kind.LOGIN_REFUSED, Kind.NOT_ASKED})
     void missingRightsAndDeadSlots_areMendedByTheStep() throws Exception {
         try (TypedSteps cluster =
                 new TypedSteps(PostgresServers.start(1, "wal_level=logical", "max_slot_wal_keep_size=1MB"))) {
@@ -155,33 +160,28 @@ class NextStepsTest {
             servers.sql("p1", "CREATE ROLE postgres SUPERUSER LOGIN");
             servers.sql("p1", "CREATE ROLE \"Ann B\" LOGIN");
             servers.sql("p1", "ALTER ROLE \"Ann B\" SET default_transaction_read_only = on");
-            PostgresAccess ann = new PostgresAccess("Ann B", null);
-            for (String words : List.of("REPLICATION", "pg_monitor")) {
-                cluster.type(TypedSteps.await(
-                                servers.members(),
-                                ann,
-                                status -> assertThat(status.next())
-                                        .singleElement()
-                                        .asString()
-                                        .contains(words))
-                        .next()
-                        .getFirst());
-            }
-            TypedSteps.await(
-                    servers.members(),
-                    ann,
-                    status -> assertThat(status.findings()).isEmpty());
+            cluster.access = new PostgresAccess("Ann B", null);
+            cluster.cure(Kind.LOGIN_REFUSED, "the login fails");
+            cluster.cure(Kind.NOT_ASKED, "pg_monitor");
+            servers.sql("p1", "CREATE SEQUENCE hidden");
+            cluster.await(status -> {
+                assertThat(status.findings()).isEmpty();
+                assertThat(status.exit()).isZero();
+                assertThat(status.notChecked())
+                        .containsExactlyInAnyOrder("backups", "free space", "sequences", "configuration files");
+            });
 
             servers.sql("p1", "SELECT pg_create_physical_replication_slot('old', true)");
             for (int i = 0; i < 3; i++) {
                 servers.sql("p1", "SELECT pg_logical_emit_message(false, 'test', 'x'), pg_switch_wal()");
             }
             servers.sql("p1", "CHECKPOINT");
-            cluster.solve(Kind.SLOT, "has lost its WAL");
+            cluster.cureByLastResort(Kind.SLOT, "has lost its WAL", "lost");
         }
     }
 
     @Test
+    @Cures(Kind.NOT_ARCHIVED)
     void receiversOfWal_areNamedAsWhatTheyAre() throws Exception {
         try (TypedSteps cluster = new TypedSteps(
                         PostgresServers.start(2, "wal_level=logical", "archive_mode=on", "archive_command=false"));
@@ -189,8 +189,9 @@ class NextStepsTest {
             PostgresServers servers = cluster.servers;
             servers.sql("p1", "CREATE TABLE t (id int PRIMARY KEY); CREATE PUBLICATION p FOR ALL TABLES");
             servers.sql("p1", "SELECT pg_switch_wal()");
-            cluster.step(Kind.NOT_ARCHIVED, "that it cannot archive");
+            cluster.readCause(Kind.NOT_ARCHIVED, "that it cannot archive", "archive command failed");
             cluster.set("p1", "archive_command = 'cp %p ../%f'");
+            cluster.awaitGone(Kind.NOT_ARCHIVED, "");
 
             cluster.set("p2", "primary_conninfo = ''");
             cluster.set("p2", "restore_command = 'cp ../%f %p'");

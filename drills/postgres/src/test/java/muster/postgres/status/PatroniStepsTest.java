@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
+import muster.engine.command.Advice;
 import muster.engine.command.ShellCommand;
 import muster.engine.history.Folders;
 import muster.engine.history.Member;
@@ -64,7 +65,8 @@ class PatroniStepsTest {
                 etcd3: {hosts: '127.0.0.1:%4$d'}
                 watchdog: {mode: 'off'}
                 bootstrap:
-                  dcs: {ttl: 120, loop_wait: 1, retry_timeout: 50, postgresql: {parameters: {fsync: 'off', shared_buffers: 16MB}}}
+                  dcs: {ttl: 120, loop_wait: 1, retry_timeout: 50, postgresql: {parameters: {fsync: 'off', shared_buffers: 16MB,
+                    wal_keep_size: 16MB, max_slot_wal_keep_size: 32MB, max_wal_size: 256MB}}}
                   initdb: [no-sync, {locale: C}, {auth: trust}]
                 postgresql:
                   listen: 127.0.0.1:%2$d
@@ -104,6 +106,7 @@ class PatroniStepsTest {
     }
 
     @Test
+    @Cures({Kind.SERVER_DOWN, Kind.WAL_REMOVED, Kind.SPLIT_BRAIN})
     void stepsUnderPatroni_areItsOwnAndWork() throws Exception {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
         type(
@@ -118,14 +121,35 @@ class PatroniStepsTest {
         type(step(Kind.SERVER_DOWN));
         awaitHealthy();
 
+        Cures.Witness.sawGo(Kind.SERVER_DOWN);
+
+        type("""
+                sql() { port=$1; shift; psql -XAt -h 127.0.0.1 -p $port -U muster -d postgres "$@"; }
+                receiver=$(sql %2$d -c 'SELECT pid FROM pg_stat_wal_receiver')
+                kill -STOP $receiver
+                sql %1$d -c 'SELECT pg_terminate_backend(pid, 9000) FROM pg_stat_replication'
+                for _ in 1 2 3 4 5 6; do sql %1$d -c "SELECT pg_logical_emit_message(false, 'test', 'x'), pg_switch_wal()"; done
+                sql %1$d -c CHECKPOINT -c CHECKPOINT
+                kill -CONT $receiver""".formatted(ports.get(0), ports.get(1)));
+        PostgresStatus lost = await(status ->
+                assertThat(status.findings()).extracting(PostgresFinding::kind).contains(Kind.WAL_REMOVED, Kind.SLOT));
+        assertThat(lost.next()).containsExactly("patronictl reinit shop n2");
+        assertThat(lost.lastResorts()).isEmpty();
+        type("echo y | " + lost.next().getFirst());
+        awaitHealthy();
+        Cures.Witness.sawGo(Kind.WAL_REMOVED);
+
         type("patronictl pause --wait");
         promote(members.getLast());
-        assertThat(step(Kind.SPLIT_BRAIN)).endsWith("patronictl reinit shop");
-        ServerManager manager = ServerManager.find(members.getLast(), ACCESS, ServerManager.Processes.UNKNOWN)
-                .orElseThrow();
-        assertThat(manager.reinitialize()).hasToString("patronictl reinit shop n2");
-        type(manager.overview() + " && echo y | " + manager.reinitialize());
+        assertThat(step(Kind.SPLIT_BRAIN)).isEqualTo("patronictl list shop");
+        Advice advice = ServerManager.find(members.getLast(), ACCESS, ServerManager.Processes.UNKNOWN)
+                .orElseThrow()
+                .endSplitBrain();
+        String reinit = Objects.requireNonNull(advice.lastResort()).command();
+        assertThat(reinit).isEqualTo("patronictl reinit shop n2");
+        type(advice.next() + " && echo y | " + reinit);
         awaitHealthy();
+        Cures.Witness.sawGo(Kind.SPLIT_BRAIN);
     }
 
     private static void promote(Member server) throws SQLException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.history.Member;
 import muster.postgres.wal.LastCheckpoint;
@@ -26,6 +27,10 @@ class PostgresDiagnosisTest {
 
     private static String tolerates(ServerReply... replies) {
         return new PostgresStatusText(new ClusterView(List.of(replies)), diagnose(replies), "").tolerates();
+    }
+
+    private static String lastResort(PostgresFinding finding) {
+        return Objects.requireNonNull(finding.lastResort()).command();
     }
 
     private static PostgresFinding only(ServerReply... replies) {
@@ -67,7 +72,7 @@ class PostgresDiagnosisTest {
                 .isEqualTo(PostgresFinding.Kind.LOGIN_REFUSED);
         assertThat(only(standby).next())
                 .isEqualTo("muster status --servers postgresql://10.0.0.2:5432/app,postgresql://10.0.0.1:5432");
-        assertThat(diagnose(alone, TestReply.failed(A, Reachability.NO_ANSWER, "no answer")))
+        assertThat(diagnose(alone, TestReply.failed(A, Reachability.NO_ANSWER, "refused")))
                 .extracting(PostgresFinding::kind, PostgresFinding::next)
                 .containsExactly(
                         tuple(PostgresFinding.Kind.NO_PRIMARY, "ssh 10.0.0.1 sudo systemctl start postgresql"),
@@ -75,14 +80,21 @@ class PostgresDiagnosisTest {
         assertThat(diagnose(alone, TestReply.failed(A, Reachability.NOT_READY, "starting up")))
                 .extracting(PostgresFinding::kind)
                 .containsExactly(PostgresFinding.Kind.NO_PRIMARY);
-        assertThat(only(
-                                alone,
-                                TestReply.standby(C, A)
-                                        .withoutStream()
-                                        .written(2000)
-                                        .answer())
-                        .next())
-                .isEqualTo("psql postgresql://postgres@10.0.0.3:5432/app -c 'SELECT pg_promote()'");
+        assertThat(lastResort(only(
+                        alone,
+                        TestReply.standby(C, A).withoutStream().written(2000).answer())))
+                .startsWith("psql postgresql://postgres@10.0.0.3:5432/app -c 'SELECT pg_promote()");
+    }
+
+    @Test
+    void timeOut_isNoStoppedServer() {
+        PostgresFinding finding = only(
+                TestReply.standby(B, A).answer(),
+                TestReply.failed(A, Reachability.NO_ANSWER, "no answer within 1000 ms"));
+
+        assertThat(finding.message())
+                .contains("may be stopped, frozen, overloaded", "10.0.0.2:5432 still has a stream from it");
+        assertThat(finding.next()).isEqualTo("ssh 10.0.0.1 ps u -C postgres -C postmaster");
     }
 
     @Test
@@ -107,7 +119,8 @@ class PostgresDiagnosisTest {
 
         assertThat(past.kind()).isEqualTo(PostgresFinding.Kind.DIVERGED_STANDBY);
         assertThat(past.message()).contains("has 100 B of WAL past 0/384 on timeline 1");
-        assertThat(past.next())
+        assertThat(past.next()).contains("pg_waldump -r Transaction -p /data/pg_wal -t 1 -s 0/384");
+        assertThat(lastResort(past))
                 .isEqualTo("stop 10.0.0.2:5432, then run on its host, as the server's user: pg_rewind -R -D /data"
                         + " --source-server 'host=10.0.0.1 port=5432 user=postgres dbname=postgres'");
         assertThat(before.kind()).isEqualTo(PostgresFinding.Kind.ZOMBIE_STANDBY);
@@ -129,10 +142,10 @@ class PostgresDiagnosisTest {
         assertThat(removed.message())
                 .endsWith("can follow only after a new copy of the data, not pg_rewind: 10.0.0.2:5432 has removed"
                         + " its WAL since the last checkpoint before the fork");
-        assertThat(removed.next()).isEqualTo(copy);
-        assertThat(diagnose(forgetful, standby).getFirst().next()).isEqualTo(copy);
+        assertThat(lastResort(removed)).isEqualTo(copy);
+        assertThat(lastResort(diagnose(forgetful, standby).getFirst())).isEqualTo(copy);
         assertThat(unknown.message()).endsWith("if pg_rewind refuses (not checked: not allowed)");
-        assertThat(unknown.next()).contains("pg_rewind -R").endsWith("; if it refuses: " + copy);
+        assertThat(lastResort(unknown)).contains("pg_rewind -R").endsWith("; if it refuses: " + copy);
     }
 
     @Test
@@ -141,13 +154,13 @@ class PostgresDiagnosisTest {
         ServerReply fenced = TestReply.primary(B).readOnly().answer();
         ServerReply sameTimeline = TestReply.primary(A).answer();
 
-        assertThat(diagnose(kept, fenced).getFirst().next())
-                .startsWith("save the rows that only 10.0.0.2:5432 has; then stop 10.0.0.2:5432, then run")
+        assertThat(lastResort(diagnose(kept, fenced).getFirst()))
+                .startsWith("stop 10.0.0.2:5432, then run")
                 .contains("pg_rewind");
-        assertThat(diagnose(new ForkWal.Removed(), kept, fenced).getFirst().next())
+        assertThat(lastResort(diagnose(new ForkWal.Removed(), kept, fenced).getFirst()))
                 .contains("pg_basebackup")
                 .doesNotContain("pg_rewind");
-        assertThat(diagnose(sameTimeline, fenced).getFirst().next())
+        assertThat(lastResort(diagnose(sameTimeline, fenced).getFirst()))
                 .contains("pg_basebackup")
                 .doesNotContain("pg_rewind");
     }
@@ -156,12 +169,14 @@ class PostgresDiagnosisTest {
     void waitingCommits_firstNeedTheirStandby() {
         ServerReply primary = TestReply.primary(A).waitingFor("b").answer();
 
-        assertThat(diagnose(primary, TestReply.failed(B, Reachability.NO_ANSWER, "no answer")))
-                .extracting(PostgresFinding::kind, PostgresFinding::next)
-                .containsExactly(
-                        tuple(PostgresFinding.Kind.COMMITS_WAIT, null),
-                        tuple(PostgresFinding.Kind.SERVER_DOWN, "ssh 10.0.0.2 sudo systemctl start postgresql"));
-        assertThat(only(primary).next())
+        assertThat(diagnose(primary, TestReply.failed(B, Reachability.NO_ANSWER, "refused")))
+                .extracting(PostgresFinding::next)
+                .satisfiesExactly(
+                        step -> assertThat(step)
+                                .contains("FROM pg_stat_replication")
+                                .doesNotContain("ALTER"),
+                        step -> assertThat(step).isEqualTo("ssh 10.0.0.2 sudo systemctl start postgresql"));
+        assertThat(lastResort(only(primary)))
                 .isEqualTo("psql postgresql://postgres@10.0.0.1:5432/app"
                         + " -c \"ALTER SYSTEM SET synchronous_standby_names = ''\" -c 'SELECT pg_reload_conf()'");
     }
@@ -169,15 +184,16 @@ class PostgresDiagnosisTest {
     @Test
     void slotOfAStandbyThatIsDown_isNotDropped() {
         ServerReply primary = TestReply.primary(A)
-                .with(new ServerFacts.Slot("b", false, "extended", 70_000_000, true))
+                .with(new ServerFacts.Slot("b", false, "extended", 70_000_000, true, false, false))
                 .answer();
 
-        assertThat(diagnose(primary, TestReply.failed(B, Reachability.NO_ANSWER, "no answer")))
+        assertThat(diagnose(primary, TestReply.failed(B, Reachability.NO_ANSWER, "refused")))
                 .extracting(PostgresFinding::kind, PostgresFinding::next)
                 .containsExactly(
                         tuple(PostgresFinding.Kind.SERVER_DOWN, "ssh 10.0.0.2 sudo systemctl start postgresql"),
                         tuple(PostgresFinding.Kind.WAL_RETAINED, null));
-        assertThat(only(primary).next()).contains("SELECT pg_drop_replication_slot('b')");
+        assertThat(only(primary).next()).doesNotContain("drop");
+        assertThat(lastResort(only(primary))).contains("pg_drop_replication_slot");
     }
 
     @Test
@@ -187,7 +203,7 @@ class PostgresDiagnosisTest {
         assertThat(only(TestReply.primary(A).withTransactionAge(500_000_000).answer()))
                 .satisfies(finding -> {
                     assertThat(finding.kind()).isEqualTo(PostgresFinding.Kind.NEAR_LIMIT);
-                    assertThat(finding.message()).contains("shop", "500000000", "2144000000");
+                    assertThat(finding.message()).contains("shop", "500000000", "2144483647");
                 });
         assertThat(only(TestReply.primary(A).withTransactionAge(1_700_000_000).answer())
                         .kind())
@@ -220,10 +236,12 @@ class PostgresDiagnosisTest {
 
     @Test
     void namesFromServers_cannotLeaveTheirQuotes() {
-        ServerFacts.Slot slot = new ServerFacts.Slot("a'); DROP TABLE t; --$(id)", false, "extended", 70_000_000, true);
+        ServerFacts.Slot slot =
+                new ServerFacts.Slot("a'); DROP TABLE t; --$(id)", false, "extended", 70_000_000, true, false, false);
 
         assertThat(only(TestReply.primary(A).with(slot).answer()).next())
-                .isEqualTo("psql postgresql://postgres@10.0.0.1:5432/app"
-                        + " -c 'SELECT pg_drop_replication_slot('\\''a'\\'''\\''); DROP TABLE t; --$(id)'\\'')'");
+                .isEqualTo(
+                        "psql postgresql://postgres@10.0.0.1:5432/app"
+                                + " -c 'SELECT * FROM pg_replication_slots WHERE slot_name = '\\''a'\\'''\\''); DROP TABLE t; --$(id)'\\''' -x");
     }
 }

@@ -34,7 +34,8 @@ final class PostgresInspectorTest {
                 new Endpoints("lab", members, null),
                 PostgresAccess.lab(),
                 RetentionSettings.BY_HAND,
-                OperatorCommands.lab(ShellCommand.of("muster", "lab", "up"), () -> true));
+                OperatorCommands.lab(ShellCommand.of("muster", "lab", "up"), () -> true),
+                ServerShells.NONE);
     }
 
     private static void await(PostgresInspector inspector, ThrowingConsumer<PostgresStatus> wanted) {
@@ -92,7 +93,7 @@ final class PostgresInspectorTest {
             await(inspector, status -> {
                 assertThat(kinds(status)).containsExactly(PostgresFinding.Kind.SERVER_DOWN);
                 assertThat(status.exit()).isOne();
-                assertThat(status.tolerates()).contains("p1 is the only server");
+                assertThat(status.tolerates()).isEqualTo("no loss: no standby follows p1");
                 assertThat(status.next()).containsExactly("muster heal");
             });
 
@@ -167,7 +168,8 @@ final class PostgresInspectorTest {
                     inspector,
                     status -> assertThat(describe(status, PostgresFinding.Kind.COMMITS_WAIT))
                             .startsWith("1 commit waits at p1, the longest for ")
-                            .contains("for a standby that is not there (synchronous_standby_names is p2)"));
+                            .contains(
+                                    "for a standby that is not connected under a name that counts (synchronous_standby_names is p2)"));
             waiting.interrupt();
         }
     }

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 import muster.postgres.wal.TimelineHistory;
@@ -21,12 +22,12 @@ final class TestReply {
     private TimelineHistory ancestry = new TimelineHistory(1, List.of());
     private long written = WRITTEN;
     private ReplayState.@Nullable Stream stream;
-    private ServerFacts.Commits commits = new ServerFacts.Commits(0, 0, "", "on");
+    private ServerFacts.Commits commits = new ServerFacts.Commits(0, 0, "", "on", true);
     private List<ServerFacts.Standby> standbys = List.of();
-    private ServerLimits limits = new ServerLimits(
-            new ServerLimits.Connections(0, 97, 100),
-            new ServerLimits.TransactionAge("", 0, 200_000_000),
-            new ServerLimits.Archive(0, 1L << 30, false),
+    private ServerRisks risks = ServerRisks.NONE;
+    private final ServerLimits limits = new ServerLimits(
+            new ServerLimits.Connections(0, 0, 97, 100),
+            new ServerLimits.Archive(0, 1L << 30, false, false),
             "",
             Map.of(),
             List.of());
@@ -79,7 +80,7 @@ final class TestReply {
     }
 
     TestReply waitingFor(String standby) {
-        commits = new ServerFacts.Commits(3, 12, standby, "on");
+        commits = new ServerFacts.Commits(3, 12, standby, "on", true);
         return this;
     }
 
@@ -97,19 +98,22 @@ final class TestReply {
     }
 
     TestReply withTransactionAge(long age) {
-        limits = new ServerLimits(
-                limits.connections(),
-                new ServerLimits.TransactionAge("shop", age, 200_000_000),
-                limits.archive(),
-                "",
-                Map.of(),
-                List.of());
+        risks = new ServerRisks(
+                List.of(new DatabaseAge("shop", true, false, age, 200_000_000)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                ServerRisks.Survey.NONE,
+                Set.of());
         return this;
     }
 
     ServerReply answer() {
         ServerFacts facts = new ServerFacts(
-                new ServerIdentity("7", address.hashCode(), 5432, "/data", "", "postgres", "", ""),
+                new ServerIdentity("7", address.hashCode(), 5432, "/data", "", "postgres", "", 0, ""),
                 "15.18",
                 true,
                 recovering,
@@ -126,7 +130,7 @@ final class TestReply {
                 limits,
                 List.of(),
                 null);
-        return new ServerReply(member(address), facts, null, List.of(InetAddress.ofLiteral(address)), 1, 0L);
+        return new ServerReply(member(address), facts, null, risks, List.of(InetAddress.ofLiteral(address)), 1, 0L);
     }
 
     /** A server that did not report its status. */
@@ -135,7 +139,11 @@ final class TestReply {
                 member(address),
                 null,
                 new ServerFailure(
-                        contact, message, contact == Reachability.NO_ANSWER ? null : Suggestion.of("change the login")),
+                        contact,
+                        message,
+                        contact == Reachability.NO_ANSWER ? null : Suggestion.of("change the login"),
+                        message.contains("refused")),
+                ServerRisks.NONE,
                 List.of(InetAddress.ofLiteral(address)),
                 1,
                 null);

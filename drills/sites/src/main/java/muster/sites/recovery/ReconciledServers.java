@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
-import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.pods.PodSet;
@@ -149,14 +148,9 @@ public record ReconciledServers(
                     throw new UserException(
                             SiteError.RECONCILED_SERVER_MANAGED.with(
                                     server.name(), manager.title(), manager.evidence()),
-                            loses
-                                    ? Suggestion.of(
-                                            "save the rows that only %s has (pg_dump); see that %s is the leader (%s); then: %s",
-                                            server.name(),
-                                            findings.sides().getLast().server(),
-                                            manager.overview(),
-                                            manager.reinitialize())
-                                    : manager.anyMember().endSplitBrain());
+                            (loses ? manager : manager.anyMember())
+                                    .endSplitBrain()
+                                    .inOneLine());
                 }
             }
         }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -29,6 +30,7 @@ import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.RetentionSettings;
 import muster.postgres.status.OperatorCommands;
 import muster.postgres.status.PostgresInspector;
+import muster.postgres.status.ServerShells;
 import muster.sites.HostCluster;
 import muster.sites.HostEndpoints;
 import muster.sites.SiteContext;
@@ -99,7 +101,12 @@ public final class HostStatusCollector implements AutoCloseable {
                         RetentionSettings.BY_HAND,
                         access == null
                                 ? OperatorCommands.hosts()
-                                : OperatorCommands.hosts(Suggestion.of("%s", ReconciledServers.command(entry.name()))));
+                                : OperatorCommands.hosts(Suggestion.of("%s", ReconciledServers.command(entry.name()))),
+                        shells(access));
+    }
+
+    private static ServerShells shells(@Nullable NodeAccess access) {
+        return access == null ? ServerShells.LOCAL : server -> Optional.of(access.shell(server.node()));
     }
 
     /** Returns the SSH access to the hosts; null if there is none. */

@@ -2,11 +2,14 @@ package muster.sites.status;
 
 import java.util.List;
 import java.util.Optional;
+import muster.engine.command.Advice;
+import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Member;
 import muster.kubernetes.postgres.PostgresGroup;
 import muster.kubernetes.postgres.PostgresManager;
 import muster.postgres.status.OperatorCommands;
+import muster.postgres.status.Rejoin;
 
 /**
  * Commands for PostgreSQL servers in pods.
@@ -18,8 +21,23 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
 
     @Override
     public Suggestion sql(Member server, String role, List<String> statements) {
-        Suggestion command =
-                Suggestion.of("kubectl exec -n %s %s -- psql -U %s", group.namespace(), server.name(), role);
+        return withStatements(onServer(server, Suggestion.of("psql -U %s", role)), statements);
+    }
+
+    @Override
+    public Suggestion sqlIn(Member server, String role, String database, List<String> statements) {
+        return withStatements(
+                onServer(server, Suggestion.of("psql -U %s -d %s", role, OperatorCommands.database(database))),
+                statements);
+    }
+
+    @Override
+    public Suggestion onServer(Member server, Suggestion command) {
+        return Suggestion.of("kubectl exec -n %s %s -- %s", group.namespace(), server.name(), command);
+    }
+
+    private static Suggestion withStatements(Suggestion psql, List<String> statements) {
+        Suggestion command = psql;
         for (String statement : statements) {
             command = Suggestion.of("%s -c %s", command, statement);
         }
@@ -33,13 +51,21 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
                 : Optional.of(Suggestion.of("muster reconcile --site %s --statefulset %s", site, group.title()));
     }
 
+    /** The pod runs, and a tunnel does not tell why its server is silent. */
     @Override
-    public Suggestion start(Member server) {
+    public Advice start(Member server) {
         return group.manager().kind() == PostgresManager.Kind.MUSTER
-                ? Suggestion.of(
-                        "kubectl exec -n %s %s -- sh /muster/server.sh rejoin %s",
-                        group.namespace(), server.name(), server.name())
-                : Suggestion.of("kubectl delete pod -n %s %s", group.namespace(), server.name());
+                ? Advice.of(rejoinOwn(server))
+                : Advice.afterCheck(
+                        log(server, ""),
+                        "the server hangs, and is not starting or recovering",
+                        new DestructiveStep(
+                                restart(server, "", ""),
+                                "its sessions end, and data that is on no persistent volume is lost"));
+    }
+
+    private Suggestion rejoinOwn(Member server) {
+        return onServer(server, Suggestion.of("sh /muster/server.sh rejoin %s", server.name()));
     }
 
     @Override
@@ -60,17 +86,21 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
     }
 
     @Override
-    public Suggestion rewind(Member server, String folder, String source) {
-        return rebuild(server, folder, source);
+    public Advice rejoin(Rejoin rejoin) {
+        return rejoin.by(replaceData(rejoin.server(), rejoin.cost()));
     }
 
     /** Patroni copies the data on request. Other managers do so when the pod starts. */
-    @Override
-    public Suggestion rebuild(Member server, String folder, String source) {
-        return group.manager().kind() == PostgresManager.Kind.PATRONI
-                ? Suggestion.of(
-                        "kubectl exec -it -n %s %s -- patronictl reinit %s %s",
-                        group.namespace(), server.name(), group.name(), server.name())
-                : start(server);
+    private DestructiveStep replaceData(Member server, String cost) {
+        return new DestructiveStep(
+                switch (group.manager().kind()) {
+                    case PATRONI ->
+                        Suggestion.of(
+                                "kubectl exec -it -n %s %s -- patronictl reinit %s %s",
+                                group.namespace(), server.name(), group.name(), server.name());
+                    case MUSTER -> rejoinOwn(server);
+                    case CLOUD_NATIVE_PG, STATEFUL_SET, OTHER -> restart(server, "", "");
+                },
+                cost);
     }
 }

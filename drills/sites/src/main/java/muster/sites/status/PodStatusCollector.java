@@ -14,6 +14,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.run.Endpoints;
 import muster.kubernetes.ClusterFacts;
+import muster.kubernetes.NodeAccess;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.postgres.LoginSecret;
 import muster.kubernetes.postgres.PodTunnels;
@@ -46,6 +47,7 @@ public final class PodStatusCollector implements AutoCloseable {
     private final SiteContext context;
     private final K3sCluster cluster;
     private final @Nullable PodSet named;
+    private final @Nullable NodeAccess nodes;
     private final Map<String, CachedInspector> asked = new HashMap<>();
     private @Nullable URI server;
     private @Nullable PodTunnels podTunnels;
@@ -57,8 +59,11 @@ public final class PodStatusCollector implements AutoCloseable {
      * @param context the state folder, terminal, environment and arguments
      * @param cluster the site
      * @param named the only cluster for which the operator's credentials may be used; null for none
+     * @param nodes the access to the nodes, which tell the free space; null if there is none. This object does not close it
      */
-    public PodStatusCollector(SiteContext context, K3sCluster cluster, @Nullable PodSet named) {
+    public PodStatusCollector(
+            SiteContext context, K3sCluster cluster, @Nullable PodSet named, @Nullable NodeAccess nodes) {
+        this.nodes = nodes;
         this.named = named;
         this.context = context;
         this.cluster = cluster;
@@ -180,7 +185,11 @@ public final class PodStatusCollector implements AutoCloseable {
             cached.inspector().close();
         }
         PostgresInspector inspector = new PostgresInspector(
-                new Endpoints(group.title(), members, null), access, keeping, new PodCommands(cluster.name(), group));
+                new Endpoints(group.title(), members, null),
+                access,
+                keeping,
+                new PodCommands(cluster.name(), group),
+                pod -> Optional.ofNullable(nodes).map(each -> each.shell(pod.node())));
         asked.put(group.title(), new CachedInspector(members, keeping, inspector));
         return inspector;
     }

@@ -19,6 +19,7 @@ import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.RetentionSettings;
 import muster.postgres.status.OperatorCommands;
 import muster.postgres.status.PostgresInspector;
+import muster.postgres.status.ServerShells;
 import muster.sites.K3sCluster;
 import muster.sites.OpenCluster;
 import muster.sites.SiteContext;
@@ -65,7 +66,8 @@ public interface StatusSource extends AutoCloseable {
                     RetentionSettings.BY_HAND,
                     OperatorCommands.lab(
                             spec.command(),
-                            () -> !Ledger.openIn(context.state().ledger()).isEmpty()));
+                            () -> !Ledger.openIn(context.state().ledger()).isEmpty()),
+                    ServerShells.LOCAL);
             opened.add(postgres);
         }
         return new OfStores("lab", new StoreStatusCollector(etcd, postgres, opened));
@@ -100,7 +102,8 @@ public interface StatusSource extends AutoCloseable {
                                     .map(Member::client)
                                     .toList())
                             .map(OperatorCommands::hosts)
-                            .orElseGet(OperatorCommands::hosts));
+                            .orElseGet(OperatorCommands::hosts),
+                    ServerShells.LOCAL);
             opened.add(postgres);
         }
         return new OfStores("addresses", new StoreStatusCollector(etcd, postgres, opened));
@@ -129,7 +132,7 @@ public interface StatusSource extends AutoCloseable {
      */
     static StatusSource k3s(SiteContext context, K3sCluster k3s, @Nullable PodSet credentialsFor) {
         SiteStatusCollector collector = new SiteStatusCollector(context, k3s);
-        PodStatusCollector pods = new PodStatusCollector(context, k3s, credentialsFor);
+        PodStatusCollector pods = new PodStatusCollector(context, k3s, credentialsFor, collector.nodeAccess());
         return new StatusSource() {
             @Override
             public StatusDocument read(Duration deadline) throws InterruptedException {
