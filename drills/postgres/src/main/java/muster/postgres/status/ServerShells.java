@@ -11,7 +11,7 @@ public interface ServerShells {
     /** For servers whose machines Muster cannot enter. */
     ServerShells NONE = _ -> Optional.empty();
 
-    /** For servers whose address is one of this machine, such as those of the lab. */
+    /** For servers whose address is one of this machine. */
     ServerShells LOCAL = server -> LocalShell.hosts(server) ? Optional.of(new LocalShell()) : Optional.empty();
 
     /** Returns the shell; empty if there is none. */

@@ -53,7 +53,7 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                             commits.waiters() == 1 ? "commit waits" : "commits wait",
                             primary.name(),
                             commits.longestWaitSeconds(),
-                            tooFew ? "is not connected under a name that counts" : "does not confirm");
+                            tooFew ? "is not connected under its name" : "does not confirm");
         } else if (commits.synchronous() && tooFew && facts.monitors()) {
             message = "every commit at %s will wait: %s"
                     .formatted(
@@ -144,8 +144,8 @@ record WriteDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                 primary.sql(AdminSql.set(SynchronousStandbys.SETTING, wanted.with(fewer)), AdminSql.RELOAD),
                 fewer == 0
                         ? "a failover can lose acknowledged commits, until you set it again"
-                        : "each commit is on %d standbys instead of %d, until you set it again"
-                                .formatted(fewer, wanted.count()));
+                        : "the standbys that have each commit fall from %d to %d, until you set it again"
+                                .formatted(wanted.count(), fewer));
     }
 
     /** The statement itself selects only sessions that have nothing to lose. */

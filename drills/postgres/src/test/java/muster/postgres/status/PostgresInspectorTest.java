@@ -169,7 +169,7 @@ final class PostgresInspectorTest {
                     status -> assertThat(describe(status, PostgresFinding.Kind.COMMITS_WAIT))
                             .startsWith("1 commit waits at p1, the longest for ")
                             .contains(
-                                    "for a standby that is not connected under a name that counts (synchronous_standby_names is p2)"));
+                                    "for a standby that is not connected under its name (synchronous_standby_names is p2)"));
             waiting.interrupt();
         }
     }

@@ -3,6 +3,7 @@ package muster.sites.status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import muster.engine.command.Suggestion;
 import muster.engine.fault.Ledger;
 import muster.engine.history.Member;
@@ -67,7 +68,7 @@ public interface StatusSource extends AutoCloseable {
                     OperatorCommands.lab(
                             spec.command(),
                             () -> !Ledger.openIn(context.state().ledger()).isEmpty()),
-                    ServerShells.LOCAL);
+                    server -> Optional.of(cluster.site().shell(server.node())));
             opened.add(postgres);
         }
         return new OfStores("lab", new StoreStatusCollector(etcd, postgres, opened));
