@@ -70,6 +70,9 @@ class EtcdAddressesTest {
             assertThat(status(Map.of(), "--endpoints", address, "--cacert", authority)
                             .exit())
                     .isZero();
+            assertThat(status(environment, "-o", "json").out())
+                    .as("the document gathers what its store did not look at")
+                    .contains("\"notChecked\" : [ \"free space\" ]", "\"notChecked\" : [ \"etcd: free space\" ]");
             Typed byVariables = status(environment);
             assertThat(byVariables.exit()).as(byVariables.err()).isZero();
             assertThat(byVariables.err()).contains("ETCDCTL_ENDPOINTS");

@@ -45,7 +45,7 @@ abstract class AdviceCases {
         for (AutoCloseable each : opened.reversed()) {
             each.close();
         }
-        Cures cures = test.getTestMethod().orElseThrow().getAnnotation(Cures.class);
+        FollowsAdvice cures = test.getTestMethod().orElseThrow().getAnnotation(FollowsAdvice.class);
         if (cures != null) {
             List<String> codes = Stream.of(cures.value()).map(AdviceCases::code).toList();
             assertThat(seen).containsAll(codes);

@@ -68,7 +68,7 @@ final class CertificateAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures({Kind.CERTIFICATE_NEAR_EXPIRY, Kind.CERTIFICATE_EXPIRY})
+    @FollowsAdvice({Kind.CERTIFICATE_NEAR_EXPIRY, Kind.CERTIFICATE_EXPIRY})
     void endingCertificates_areNamed_andOnlyTheLastDayChangesTheExitCode() throws Exception {
         encrypted();
         issue("m2", Duration.ofDays(20));
@@ -101,7 +101,7 @@ final class CertificateAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures({Kind.MEMBER_DOWN, Kind.CERTIFICATE_EXPIRY})
+    @FollowsAdvice({Kind.MEMBER_DOWN, Kind.CERTIFICATE_EXPIRY})
     void memberWithExpiredPeerCertificate_runsAndCannotJoin() throws Exception {
         EtcdServers servers = encrypted();
         issue("m3-peer", Duration.ofHours(-1));
@@ -121,7 +121,7 @@ final class CertificateAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.NO_LEADER)
+    @FollowsAdvice(Kind.NO_LEADER)
     void memberThatItsPeersReject_hasTheCauseInItsLog() throws Exception {
         EtcdServers servers = encrypted();
         type("openssl req -x509 -key leaf.key -subj /CN=stranger -days 365 -out m2-peer.crt");

@@ -116,4 +116,18 @@ final class CredentialsTest {
             assertThatThrownBy(() -> PrivateKeys.read(text)).isInstanceOf(GeneralSecurityException.class);
         }
     }
+
+    @Test
+    void expiredAuthorityBesideItsSuccessor_isLeftOut() throws IOException {
+        Path both = Files.writeString(
+                made.file("both.pem"),
+                Files.readString(made.file("expired.pem")) + Files.readString(made.file("ca.pem")));
+
+        assertThat(Credentials.of(EtcdAccess.tls(both)))
+                .isNotNull()
+                .satisfies(read -> assertThat(read.authorities())
+                        .extracting(
+                                authority -> authority.getSubjectX500Principal().getName())
+                        .containsExactly("CN=ca"));
+    }
 }

@@ -36,7 +36,7 @@ final class DataAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.DATABASE_FULL)
+    @FollowsAdvice(Kind.DATABASE_FULL)
     void fullDatabase_isFreedOnEveryMember_thoughOnlyOneWasAsked() throws Exception {
         EtcdServers servers = cluster(3, QUOTA, "--backend-batch-limit=1");
         asked = servers.members().subList(2, 3);
@@ -52,7 +52,7 @@ final class DataAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.DATABASE_FULL)
+    @FollowsAdvice(Kind.DATABASE_FULL)
     void fullDatabase_isFreedAlsoIfItWasCompactedAlready() throws Exception {
         EtcdServers servers = cluster(1, QUOTA, "--backend-batch-limit=1");
         String chain = fill(servers).next().getFirst();
@@ -65,7 +65,7 @@ final class DataAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.NEAR_QUOTA)
+    @FollowsAdvice(Kind.NEAR_QUOTA)
     void databaseNearItsQuota_losesItsHistoryOnlyAsTheLastResort() throws Exception {
         EtcdServers servers = cluster(1, QUOTA, "--backend-batch-limit=1");
         ClusterStatus status = Awaitility.await()
@@ -96,7 +96,7 @@ final class DataAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.DIFFERENT_DATA)
+    @FollowsAdvice(Kind.DIFFERENT_DATA)
     void memberWithOtherData_isSavedBeforeItIsRemoved() throws Exception {
         EtcdServers servers = cluster(3);
         servers.etcdctl("put", "key", "1");
@@ -120,7 +120,7 @@ final class DataAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.CORRUPT)
+    @FollowsAdvice(Kind.CORRUPT)
     void corruptMember_isToldByItsHashBeforeItIsRemoved() throws Exception {
         for (String value : new String[] {"right", "wrong"}) {
             EtcdServers source = cluster(1);

@@ -25,7 +25,7 @@ final class EtcdAdviceCoverageTest {
                         CertificateAdviceTest.class)
                 .flatMap(cases -> Stream.of(cases.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
-                .flatMap(method -> Stream.ofNullable(method.getAnnotation(Cures.class)))
+                .flatMap(method -> Stream.ofNullable(method.getAnnotation(FollowsAdvice.class)))
                 .flatMap(cures -> Stream.of(cures.value()))
                 .toList();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class MemberAdviceTest extends AdviceCases {
 
     @Test
-    @Cures(Kind.MEMBER_DOWN)
+    @FollowsAdvice(Kind.MEMBER_DOWN)
     void stoppedMember_isStarted() throws Exception {
         EtcdServers servers = cluster(3);
         servers.kill("m2");
@@ -31,7 +31,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures({Kind.MEMBER_DOWN, Kind.NOT_SERVING})
+    @FollowsAdvice({Kind.MEMBER_DOWN, Kind.NOT_SERVING})
     void pausedMembers_areNeitherStartedNorGivenUp() throws Exception {
         EtcdServers servers = cluster(3);
         servers.signal("m2", "STOP");
@@ -49,7 +49,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures({Kind.NO_QUORUM, Kind.UNKNOWN_ADDRESS})
+    @FollowsAdvice({Kind.NO_QUORUM, Kind.UNKNOWN_ADDRESS})
     void lostMajority_goesOnFromTheSurvivor_andAnotherJoinsAgain() throws Exception {
         EtcdServers servers = cluster(3);
         servers.etcdctl("put", "key", "kept");
@@ -86,7 +86,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.LEARNER)
+    @FollowsAdvice(Kind.LEARNER)
     void learner_sendsToAVoter_whichPromotesIt() throws Exception {
         EtcdServers servers = cluster(3);
         Member third = servers.member("m3");
@@ -112,7 +112,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.NEVER_STARTED)
+    @FollowsAdvice(Kind.NEVER_STARTED)
     void neverStartedMember_countsAsVoterUntilItIsRemoved() throws Exception {
         cluster(3);
         type("etcdctl --endpoints=%s member add m4 --peer-urls=http://127.0.1.9:2380"
@@ -128,7 +128,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.OTHER_CLUSTER)
+    @FollowsAdvice(Kind.OTHER_CLUSTER)
     void memberOfAnotherCluster_isRemovedOnlyAsTheLastResort() throws Exception {
         EtcdServers servers = cluster(3);
         servers.kill("m2");
@@ -162,7 +162,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.TWO_CLUSTERS)
+    @FollowsAdvice(Kind.TWO_CLUSTERS)
     void twoClusters_endWhenOneIsStopped() throws Exception {
         EtcdServers servers = startedAnew(50, 0);
 
@@ -176,7 +176,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.REMOVED)
+    @FollowsAdvice(Kind.REMOVED)
     void formerMember_isStoppedAndKeepsItsData() throws Exception {
         EtcdServers servers = startedAnew(0, 50);
 
@@ -188,7 +188,7 @@ final class MemberAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures({Kind.SAME_MEMBER, Kind.READS_DENIED})
+    @FollowsAdvice({Kind.SAME_MEMBER, Kind.READS_DENIED})
     void remarksOnTheCommandLine_goWithIt() throws Exception {
         EtcdServers servers = cluster(1);
         Member only = servers.member("m1");

@@ -20,6 +20,11 @@ import org.junit.jupiter.api.Test;
 final class ResourceAdviceTest extends AdviceCases {
 
     private Process delayFsyncs(EtcdServers servers, Member member, String delay) throws Exception {
+        // Where Yama lets a user trace only its children, it may still trace what runs in a user namespace of its own.
+        servers.kill(member.name());
+        servers.launchWith(List.of("unshare", "-r"));
+        servers.start(member);
+        await(status -> status.exit() == 0 && !member.name().equals(status.leader()));
         String pid = String.valueOf(servers.pid(member.name()));
         Process tracer = background(
                 "strace", "-f", "-p", pid, "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=" + delay);
@@ -32,7 +37,7 @@ final class ResourceAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.SLOW_DISK)
+    @FollowsAdvice(Kind.SLOW_DISK)
     void slowDisk_isAWarning_whichEndsWithoutARestart() throws Exception {
         EtcdServers servers = cluster(3);
         Member slow = follower(servers);
@@ -54,7 +59,7 @@ final class ResourceAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.CATCHING_UP)
+    @FollowsAdvice(Kind.CATCHING_UP)
     void memberThatIsBehind_catchesUpByItself() throws Exception {
         EtcdServers servers = cluster(3);
         Member behind = follower(servers);
@@ -70,7 +75,7 @@ final class ResourceAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.FILE_DESCRIPTORS)
+    @FollowsAdvice(Kind.FILE_DESCRIPTORS)
     void memberNearItsLimitOfFiles_getsAHigherOne() throws Exception {
         EtcdServers servers = cluster(3);
         long pid = servers.pid("m2");
@@ -94,7 +99,7 @@ final class ResourceAdviceTest extends AdviceCases {
     }
 
     @Test
-    @Cures(Kind.DISK_FULL)
+    @FollowsAdvice(Kind.DISK_FULL)
     void fullDisk_showsWhatFillsIt() throws Exception {
         EtcdServers servers = cluster(1);
         servers.kill("m1");

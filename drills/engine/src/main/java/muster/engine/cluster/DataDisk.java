@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file system that holds a server's data.
  *
- * @param folder the data's folder on its node
+ * @param folder the data's folder on its node, or a file in it
  * @param freeBytes the space that a user other than root may still fill
  * @param sizeBytes the size of the file system
  */

@@ -79,6 +79,7 @@ public final class SiteDiagnosis {
         if (etcd == null) {
             notExamined.add("free space");
         }
+        notExamined.add("backups");
         String summary = summary(nodes);
         return new SiteStatus(
                 snapshot.site(),

@@ -171,4 +171,18 @@ final class HostSurveyTest {
                 .satisfies(
                         error(KubernetesError.SYSTEMD_SILENT).with("host", "e1").with("unit", "etcd"));
     }
+
+    @Test
+    void openDatabase_tellsItsDisk() throws Exception {
+        assertThat(survey().disk()).isNull();
+        write("srv/member/snap/db", "");
+        Path database = folder.resolve("srv/member/snap/db");
+        Files.createSymbolicLink(
+                Files.createDirectories(folder.resolve("proc/77/fd")).resolve("9"), database);
+
+        assertThat(survey().disk()).isNotNull().satisfies(disk -> {
+            assertThat(disk.folder()).isEqualTo(database.toString());
+            assertThat(disk.sizeBytes()).isEqualTo(Files.getFileStore(database).getTotalSpace());
+        });
+    }
 }

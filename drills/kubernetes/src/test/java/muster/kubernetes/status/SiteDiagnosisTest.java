@@ -136,6 +136,7 @@ final class SiteDiagnosisTest {
         assertThat(status.exit()).isZero();
         assertThat(status.findings()).isEmpty();
         assertThat(status.notChecked()).isEmpty();
+        assertThat(status.notExamined()).contains("the API server's certificate", "backups");
         assertThat(status.summary()).isEqualTo("healthy, tolerates 1 more");
         assertThat(status.datastore().kind()).isEqualTo(Datastore.Kind.EMBEDDED_ETCD);
         assertThat(status.tolerance())

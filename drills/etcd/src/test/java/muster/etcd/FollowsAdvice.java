@@ -8,6 +8,6 @@ import java.lang.annotation.Target;
 /** Marks a test that builds a state with these findings, follows the advice, and sees them go. {@link AdviceCases} holds it to that. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@interface Cures {
+@interface FollowsAdvice {
     EtcdFinding.Kind[] value();
 }
