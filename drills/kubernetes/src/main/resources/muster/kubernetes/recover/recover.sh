@@ -223,7 +223,7 @@ case $verb in
             if ! reset_succeeded; then
                 response=$({ tail -n 2 "$reset_log" | grep . || log_excerpt; } | cut -c 1-200 | tr '\n' ' ')
                 undo_reset
-                fail "the reset did not finish$hung: $response(all output: $reset_log)"
+                fail "the reset did not succeed$hung: $response(all output: $reset_log)"
             fi
             sync "$reset_log"
         fi
