@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import muster.engine.check.FaultEffective;
 import muster.engine.fault.Ledger;
 import muster.engine.history.StateFolder;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads a state folder that the first version wrote. */
+/** Reads a state folder that earlier versions wrote. */
 class EarlierStateTest {
 
     @TempDir
@@ -38,6 +39,36 @@ class EarlierStateTest {
         assertThat(verdicts(findings(run)).stream().filter(verdict -> !verdict.startsWith("service-returns holds")))
                 .containsExactlyElementsOf(verdicts(then));
         assertThat(findings(run).writeCounts()).isEqualTo(then.writeCounts());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgres-isolation-levels/2026-12-27T04-55-29Z",
+                "dynamo-quorums/2026-12-27T04-56-04Z",
+                "etcd-lock-fencing/2026-12-27T07-36-52Z",
+                "node-kv/2026-12-27T07-34-58Z"
+            })
+    void recordedProgram_getsTheSameVerdictsAndFiguresAgain(String run) throws Exception {
+        RecordedState.addProgramRuns(state);
+        Findings then = findings(run);
+
+        recordedRun_getsTheSameVerdictsAgain(run);
+
+        Findings now = findings(run);
+        assertThat(now.verdicts()).as("written again").isNotEqualTo(then.verdicts());
+        assertThat(now.traffic()).isNotEmpty().isEqualTo(then.traffic());
+        assertThat(now.phases())
+                .extracting(Findings.Phase::at)
+                .isEqualTo(then.phases().stream().map(Findings.Phase::at).toList());
+        assertThat(variants(now)).isEqualTo(variants(then));
+    }
+
+    private static List<String> variants(Findings findings) {
+        return Stream.ofNullable(findings.variants())
+                .flatMap(compared -> compared.results().stream())
+                .map(result -> result.anomalies() + " " + result.figures())
+                .toList();
     }
 
     @Test

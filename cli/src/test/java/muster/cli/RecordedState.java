@@ -1,6 +1,9 @@
 package muster.cli;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -17,12 +20,25 @@ final class RecordedState {
 
     private RecordedState() {}
 
+    /** Adds one run each of four client programs, which version 0.2.0 recorded. */
+    static void addProgramRuns(Path state) throws Exception {
+        URI zip = Objects.requireNonNull(RecordedState.class.getResource("program-runs.zip"))
+                .toURI();
+        try (FileSystem runs = FileSystems.newFileSystem(Path.of(zip))) {
+            copy(runs.getPath("/"), state);
+        }
+    }
+
     static void copyTo(Path state) throws Exception {
         URI recorded = Objects.requireNonNull(RecordedState.class.getResource("state-1"))
                 .toURI();
-        try (Stream<Path> files = Files.walk(Path.of(recorded))) {
+        copy(Path.of(recorded), state);
+    }
+
+    private static void copy(Path recorded, Path state) throws IOException {
+        try (Stream<Path> files = Files.walk(recorded)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = state.resolve(Path.of(recorded).relativize(file).toString());
+                Path copy = state.resolve(recorded.relativize(file).toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }
