@@ -152,6 +152,7 @@ class UndecidedRunTest {
                 folder.resolve("report.json"),
                 earlierVersion
                         ? report.replace(findings().sentence(), "Writes continued (longest pause 4.85 s).")
+                                .replaceAll(",\\s*\"unsteady\" : \\w+", "")
                         : report);
         Files.createFile(folder.resolve("journal.jsonl"));
     }

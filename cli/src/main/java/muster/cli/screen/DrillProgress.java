@@ -131,10 +131,7 @@ public final class DrillProgress implements Consumer<JournalEntry> {
                     row("!", open.name(), atNanos - open.atNanos(), step.text()).replaceFirst("!", style.warning("!")));
             resume();
         } else {
-            done(
-                    open.name(),
-                    atNanos - open.atNanos(),
-                    step.text().equals("0 calls, 0 failed") ? "no calls" : step.text());
+            done(open.name(), atNanos - open.atNanos(), step.text());
         }
     }
 

@@ -94,7 +94,8 @@ public final class FindingsScreen {
         String label = "  " + checked.check();
         String gap = " ".repeat(Math.max(1, 23 - label.length()));
         String word = new Style(false).verdict(checked.verdict());
-        String text = checked.measured() + (limited(checked) ? "; allowed: " + checked.allows() : "");
+        String text = checked.measured()
+                + (checked.limit() || checked.verdict() != VerdictKind.HOLDS ? "; allowed: " + checked.allows() : "");
         String line = Paragraph.labelled(label + gap + word, 34, text);
         screen.append(line.replaceFirst(word, style.verdict(checked.verdict()))).append('\n');
         if (checked.verdict() != VerdictKind.HOLDS) {
@@ -107,11 +108,6 @@ public final class FindingsScreen {
             }
         }
         return screen.toString();
-    }
-
-    /** True if the allowed value must be shown: if it is a limit, or if the check does not hold. */
-    private static boolean limited(Findings.CheckResult checked) {
-        return checked.allows().startsWith("at most") || checked.verdict() != VerdictKind.HOLDS;
     }
 
     private static void phases(StringBuilder screen, Findings findings) {

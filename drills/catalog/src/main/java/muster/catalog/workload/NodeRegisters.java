@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.IntegerShape;
 import muster.catalog.shape.QuantityFormat;
+import muster.engine.check.Check;
 import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.check.IncompleteRun;
@@ -230,7 +231,7 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
     }
 
     /** Limits the longest time in which no node acknowledged a write. Followers may refuse. */
-    record WritesReturn(Duration atMost) implements WorkloadCheck {
+    record WritesReturn(Duration atMost) implements WorkloadCheck, Check.Limit {
         @Override
         public String id() {
             return "write-outage";

@@ -29,8 +29,8 @@ final class Baseline {
      */
     static Verdict judged(Evidence evidence, Verdict verdict, Optional<String> exceeded) {
         return exceeded.or(() -> failing(evidence))
-                .<Verdict>map(why ->
-                        new Verdict.Undecided(verdict.measured(), "Not steady before the fault: %s.".formatted(why)))
+                .<Verdict>map(why -> new Verdict.Undecided(
+                        verdict.measured(), "Not steady before the fault: %s.".formatted(why), true))
                 .orElse(verdict);
     }
 

@@ -27,6 +27,9 @@ public sealed interface Check
                 ServiceReturns,
                 WorkloadCheck {
 
+    /** Marks a check whose {@link #allows()} is an upper limit. It is shown beside the measured value even if the check holds. */
+    interface Limit {}
+
     /** The check's name in a drill file. */
     String id();
 

@@ -26,7 +26,7 @@ import muster.engine.history.Terminology;
  * @param atMost the highest allowed number of elections
  */
 @JsonTypeName("elections")
-public record Elections(int atMost) implements Check {
+public record Elections(int atMost) implements Check, Check.Limit {
 
     /** The longest accepted polling period: 50 ms for twenty polls a second, plus a fifth for jitter. */
     private static final Duration DENSE = Duration.ofMillis(60);

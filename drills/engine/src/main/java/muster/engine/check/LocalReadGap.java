@@ -21,7 +21,7 @@ import muster.engine.history.OperationList;
  * @param atMost the longest allowed time
  */
 @JsonTypeName("local-read-gap")
-public record LocalReadGap(Duration atMost) implements Check {
+public record LocalReadGap(Duration atMost) implements Check, Check.Limit {
 
     private static final int ATTEMPTS_PER_LIMIT = 10;
 

@@ -34,7 +34,8 @@ public record SecondaryLostWrites() implements Check {
             measured.add("%s %s".formatted(store, verdict.measured()));
             switch (verdict) {
                 case Verdict.Holds _ -> {}
-                case Verdict.Undecided(String _, String why) -> undecided.add("%s: %s".formatted(store, why));
+                case Verdict.Undecided(String _, String why, boolean _) ->
+                    undecided.add("%s: %s".formatted(store, why));
                 case Verdict.Broken(String _, String why, List<String> lines, List<Long> _) -> {
                     broken.add("%s: %s".formatted(store, why));
                     lines.forEach(line -> witness.add("%s: %s".formatted(store, line)));

@@ -39,8 +39,16 @@ public sealed interface Verdict {
         }
     }
 
-    /** The evidence is not sufficient for a decision. */
-    record Undecided(String measured, String why) implements Verdict {}
+    /**
+     * The evidence is not sufficient for a decision.
+     *
+     * @param unsteady true if the cluster was not steady before the fault, which puts every time of the run in doubt
+     */
+    record Undecided(String measured, String why, boolean unsteady) implements Verdict {
+        public Undecided(String measured, String why) {
+            this(measured, why, false);
+        }
+    }
 
     /** Which of the three it is, without its texts. */
     default VerdictKind kind() {

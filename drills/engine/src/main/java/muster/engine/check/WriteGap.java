@@ -21,7 +21,7 @@ import muster.engine.history.OperationList;
  * @param atMost the longest allowed outage
  */
 @JsonTypeName("write-gap")
-public record WriteGap(DurationLimit atMost) implements Check {
+public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
 
     private static final int ATTEMPTS_PER_LIMIT = 10;
 

@@ -14,7 +14,7 @@ import muster.engine.history.Evidence;
  * @param atMost the longest median that is allowed
  */
 @JsonTypeName("write-latency")
-public record WriteLatency(Duration atMost) implements Check {
+public record WriteLatency(Duration atMost) implements Check, Check.Limit {
 
     @Override
     public String id() {

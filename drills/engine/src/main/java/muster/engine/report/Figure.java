@@ -131,16 +131,20 @@ public record Figure(
             return "%s (undecided: %s)".formatted(bounds(), reason);
         }
         if (count > 1) {
-            return lowest == Objects.requireNonNullElse(highest, -1L)
-                    ? "%s in each of %d runs".formatted(bounds(), count)
-                    : "%s (%s to %s in %d runs)"
-                            .formatted(
-                                    bounds(),
-                                    unit.text(lowest),
-                                    highest == null ? "no end" : unit.text(highest),
-                                    count);
+            return bounds() + range();
         }
         return most == null || least == most || unit != Unit.NANOSECONDS ? bounds() : Quantities.between(least, most);
+    }
+
+    /** Returns what follows the median of several runs, such as {@code " (1.02 s to 1.71 s in 3 runs)"}; empty for one run. */
+    public String range() {
+        if (count == 1) {
+            return "";
+        }
+        return lowest == Objects.requireNonNullElse(highest, -1L)
+                ? " in each of %d runs".formatted(count)
+                : " (%s to %s in %d runs)"
+                        .formatted(unit.text(lowest), highest == null ? "no end" : unit.text(highest), count);
     }
 
     /** Returns a text for a sentence or a narrow cell: {@code 1.12 s}, {@code 1.02 s to 1.71 s}, {@code at most 4.60 s (undecided)}. */

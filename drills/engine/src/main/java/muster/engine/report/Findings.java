@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.CheckFigures;
+import muster.engine.check.Verdict;
 import muster.engine.history.Interval;
 import muster.engine.history.RunFacts;
 import muster.engine.json.SchemaName;
@@ -88,6 +89,8 @@ public record Findings(
      * @param witness the evidence of a violation, one line each
      * @param counts the detailed figures; null if {@code measured} has all of them
      * @param calls the ids of the calls that the witness names; null in the report of an earlier version
+     * @param limit true if {@code allows} is an upper limit of {@code measured}
+     * @param unsteady true if it is undecided because the cluster was not steady before the fault
      */
     public record CheckResult(
             String check,
@@ -97,7 +100,40 @@ public record Findings(
             String why,
             List<String> witness,
             @Nullable CheckFigures counts,
-            @Nullable List<Long> calls) {}
+            @Nullable List<Long> calls,
+            @Nullable Boolean limit,
+            @Nullable Boolean unsteady) {
+
+        /** Returns the result that a verdict gives. */
+        public static CheckResult of(
+                String check, Verdict verdict, String allows, boolean limit, @Nullable CheckFigures counts) {
+            return new CheckResult(
+                    check,
+                    verdict.kind(),
+                    verdict.measured(),
+                    allows,
+                    verdict.why(),
+                    verdict instanceof Verdict.Broken broken ? broken.witness() : List.of(),
+                    counts,
+                    verdict instanceof Verdict.Broken broken ? broken.calls() : List.of(),
+                    limit,
+                    verdict instanceof Verdict.Undecided undecided && undecided.unsteady());
+        }
+
+        @Override
+        public Boolean limit() {
+            return limit == null ? EarlierWording.limit(allows) : limit;
+        }
+
+        @Override
+        public Boolean unsteady() {
+            return unsteady == null ? EarlierWording.unsteady(why) : unsteady;
+        }
+
+        boolean earlier() {
+            return unsteady == null;
+        }
+    }
 
     /**
      * One phase of a failover.
@@ -105,15 +141,17 @@ public record Findings(
      * @param name such as "new leader agreed"
      * @param at when it was reached, counted from {@code zeroNanos}; null if this was not observed
      * @param text how it was observed, or why it is undecided
+     * @param missed true if the run waited for this phase but ended before it was reached
      */
-    public record Phase(String name, @Nullable Interval at, String text) {
+    public record Phase(
+            String name,
+            @Nullable Interval at,
+            String text,
+            @Nullable Boolean missed) {
 
-        /** The start of the text of a phase that the run waited for but did not reach. */
-        static final String NOT_REACHED = "not reached: ";
-
-        /** True if the run waited for this phase but ended before it was reached. */
-        public boolean missed() {
-            return at == null && text.startsWith(NOT_REACHED);
+        @Override
+        public Boolean missed() {
+            return missed == null ? at == null && EarlierWording.missed(text) : missed;
         }
     }
 
@@ -127,6 +165,7 @@ public record Findings(
      * @param leastNanos the minimum length, reduced by Muster's own scheduling delay at the end of the gap
      * @param mostNanos the maximum length, increased by Muster's own scheduling delay at its start
      * @param undecided why the gap cannot be determined; null if it can
+     * @param open true if the gap was ongoing when the load ended: it lasted longer than {@code leastNanos}
      */
     public record Gap(
             String of,
@@ -135,14 +174,15 @@ public record Findings(
             @Nullable Interval window,
             long leastNanos,
             long mostNanos,
-            @Nullable String undecided) {
+            @Nullable String undecided,
+            @Nullable Boolean open) {
 
-        /** The start of the reason if no acknowledgement followed before the load ended. */
+        /** Why an open gap is undecided. */
         static final String NOT_OVER = "ongoing when the load ended";
 
-        /** True if the gap was ongoing when the load ended: it lasted longer than {@code leastNanos}. */
-        public boolean open() {
-            return undecided != null && undecided.startsWith(NOT_OVER);
+        @Override
+        public Boolean open() {
+            return open == null ? EarlierWording.open(undecided) : open;
         }
     }
 

@@ -75,16 +75,23 @@ final class GapTable {
 
     private static Findings.Gap row(String of, String kind, OperationList calls, Evidence evidence) {
         if (calls.isEmpty()) {
-            return new Findings.Gap(of, kind, 0, null, 0, 0, "no call was sent");
+            return new Findings.Gap(of, kind, 0, null, 0, 0, "no call was sent", false);
         }
         Optional<Gap> found = Gaps.longest(calls, evidence.judged(), evidence::stallNanosAt);
         if (found.isEmpty()) {
             String none = "none of %s was acknowledged".formatted(Quantities.count(calls.size(), "call"));
-            return new Findings.Gap(of, kind, calls.size(), null, 0, 0, none);
+            return new Findings.Gap(of, kind, calls.size(), null, 0, 0, none, false);
         }
         Gap gap = found.get();
         return new Findings.Gap(
-                of, kind, gap.attempts(), gap.window(), gap.leastNanos(), gap.mostNanos(), caveat(calls.size(), gap));
+                of,
+                kind,
+                gap.attempts(),
+                gap.window(),
+                gap.leastNanos(),
+                gap.mostNanos(),
+                caveat(calls.size(), gap),
+                gap.open());
     }
 
     private static @org.jspecify.annotations.Nullable String caveat(int calls, Gap gap) {

@@ -157,7 +157,7 @@ final class Phases {
     }
 
     private void firstAcknowledged() {
-        String name = "first acknowledged write";
+        String name = RunFigures.FIRST_WRITE;
         if (outage.gap().isEmpty()) {
             notReached(name, "undecided: no write was acknowledged");
             return;
@@ -205,10 +205,11 @@ final class Phases {
     }
 
     private void redundancy() {
-        String name = "full redundancy";
+        String name = RunFigures.REDUNDANCY;
         List<Event.RedundancyMissed> missed = evidence.events(Event.RedundancyMissed.class);
         if (!missed.isEmpty()) {
-            notReached(name, Findings.Phase.NOT_REACHED + missed.getFirst().text());
+            phases.add(new Findings.Phase(
+                    name, null, "not reached: " + missed.getFirst().text(), true));
             return;
         }
         List<Event.RedundancyReached> reached = evidence.events(Event.RedundancyReached.class);
@@ -228,6 +229,6 @@ final class Phases {
     }
 
     private void phase(String name, @Nullable Interval at, String text) {
-        phases.add(new Findings.Phase(name, at, text));
+        phases.add(new Findings.Phase(name, at, text, false));
     }
 }

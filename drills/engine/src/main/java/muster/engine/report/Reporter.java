@@ -144,7 +144,8 @@ public final class Reporter {
         String why = "%s Its figures failed: %s.".formatted(verdict.why(), failure);
         return verdict instanceof Verdict.Broken broken
                 ? new Verdict.Broken(broken.measured(), why, broken.witness(), broken.calls())
-                : new Verdict.Undecided(verdict.measured(), why);
+                : new Verdict.Undecided(
+                        verdict.measured(), why, verdict instanceof Verdict.Undecided open && open.unsteady());
     }
 
     private static <T> T attempt(Supplier<T> work, Function<String, T> onFailure) {
@@ -159,20 +160,7 @@ public final class Reporter {
 
     private static Findings.CheckResult result(
             Check check, Verdict verdict, String allows, @Nullable CheckFigures counts) {
-        List<String> witness = switch (verdict) {
-            case Verdict.Holds holds -> List.of();
-            case Verdict.Broken broken -> broken.witness();
-            case Verdict.Undecided undecided -> List.of();
-        };
-        return new Findings.CheckResult(
-                check.id(),
-                verdict.kind(),
-                verdict.measured(),
-                allows,
-                verdict.why(),
-                witness,
-                counts,
-                verdict instanceof Verdict.Broken broken ? broken.calls() : List.of());
+        return Findings.CheckResult.of(check.id(), verdict, allows, check instanceof Check.Limit, counts);
     }
 
     /** Describes what a check allows in this run. A predicted limit is given as its actual duration. */

@@ -24,11 +24,13 @@ public record RunFigures(Findings findings) {
     /** The phase in which the promotion of a standby starts. Stored reports contain the names of phases, so these must not change. */
     public static final String PROMOTION = "promotion ordered";
 
-    private static final String FIRST_WRITE = "first acknowledged write";
-    private static final String REDUNDANCY = "full redundancy";
+    /** The phase in which all members have caught up. */
+    public static final String REDUNDANCY = "full redundancy";
+
+    static final String FIRST_WRITE = "first acknowledged write";
     private static final String WRITE_GAP = "write-gap";
     private static final String REDUNDANCY_RETURNS = "redundancy-returns";
-    private static final String NOT_STEADY = "Not steady";
+
     private static final int LAST_JUDGED_EXIT = 2;
 
     /** True if the run reached its end, and each of its faults had its effect. */
@@ -128,7 +130,7 @@ public record RunFigures(Findings findings) {
     public String sentence() {
         return writeOutage()
                 .filter(outage -> !outage.decided() && outage.most() != null && complete())
-                .filter(outage -> !findings.sentence().contains(outage.bounds()))
+                .filter(outage -> EarlierWording.hidesDoubt(findings, outage))
                 .map(outage -> "Writes paused for %s; %s."
                         .formatted(
                                 outage.text(),
@@ -182,7 +184,7 @@ public record RunFigures(Findings findings) {
     private static Optional<String> doubt(List<CheckResult> verdicts, String check) {
         return Stream.concat(
                         verdicts.stream().filter(result -> result.check().equals(check)),
-                        verdicts.stream().filter(result -> result.why().startsWith(NOT_STEADY)))
+                        verdicts.stream().filter(CheckResult::unsteady))
                 .filter(result -> result.verdict() == VerdictKind.UNDECIDED)
                 .findFirst()
                 .map(RunFigures::phrase);

@@ -182,7 +182,11 @@ final class StepRunner {
                 : "%d writes, %d reads".formatted(wrote, read);
         String busy = calls.failed() == 0 ? null : steadiness.busyMachine(began).orElse(null);
         note(new Event.StepEnded(
-                place, "%s, %d failed".formatted(answered, calls.failed()), doubt, calls.failed(), busy));
+                place,
+                calls.calls() == 0 ? "no calls" : "%s, %d failed".formatted(answered, calls.failed()),
+                doubt,
+                calls.failed(),
+                busy));
     }
 
     private void provoke(String place, Duration length) throws InterruptedException {

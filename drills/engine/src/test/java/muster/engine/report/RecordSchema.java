@@ -136,7 +136,7 @@ public final class RecordSchema {
         if (type == double.class || type == Double.class) {
             return Map.of("type", "number");
         }
-        if (type == boolean.class) {
+        if (type == boolean.class || type == Boolean.class) {
             return Map.of("type", "boolean");
         }
         if (type == Duration.class) {

@@ -179,7 +179,7 @@ class ReporterTest {
         assertThat(findings.sentence())
                 .isEqualTo(
                         "Writes continued (longest pause 14 ms); every acknowledged write survived. Undecided: linearizable.");
-        assertThat(findings.exit()).isZero();
+        assertThat(findings.exit()).isEqualTo(2);
         assertThat(findings.prediction().fits()).isEqualTo("as predicted");
     }
 

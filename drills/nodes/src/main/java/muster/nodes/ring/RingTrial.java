@@ -225,14 +225,6 @@ public record RingTrial(int nodes, int failing) {
     }
 
     private static Findings.CheckResult result(String check, String allows, Verdict verdict) {
-        return new Findings.CheckResult(
-                check,
-                verdict.kind(),
-                verdict.measured(),
-                allows,
-                verdict.why(),
-                verdict instanceof Verdict.Broken broken ? broken.witness() : List.of(),
-                null,
-                List.of());
+        return Findings.CheckResult.of(check, verdict, allows, false, null);
     }
 }

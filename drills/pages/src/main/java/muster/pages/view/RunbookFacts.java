@@ -132,7 +132,7 @@ public final class RunbookFacts {
             lines.add(recoveries(fault));
         }
         findings.phases().stream()
-                .filter(phase -> phase.name().equals("full redundancy"))
+                .filter(phase -> phase.name().equals(RunFigures.REDUNDANCY))
                 .forEach(phase -> lines.add("Full redundancy: %s%s"
                         .formatted(
                                 phase.at() == null ? "" : IntervalText.span(phase.at()) + " after the injection; ",

@@ -167,7 +167,8 @@ public record ComparisonView(
         if (rate == null) {
             return notMeasured(state.name());
         }
-        String text = "at least %s writes/s%s".formatted(rate.median().bounds(), range(rate.median()));
+        String text = "at least %s writes/s%s"
+                .formatted(rate.median().bounds(), rate.median().range());
         return new Cell(state.name(), text, "", "", report(runs, rate.run()));
     }
 
@@ -289,10 +290,6 @@ public record ComparisonView(
             return NONE;
         }
         return figure.decided() ? figure.text() : figure.brief();
-    }
-
-    private static String range(Figure figure) {
-        return figure.text().substring(figure.bounds().length());
     }
 
     private static String share(ScenarioCost side, long writes) {

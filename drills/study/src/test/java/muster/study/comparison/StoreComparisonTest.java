@@ -97,7 +97,8 @@ class StoreComparisonTest {
                 .mapToObj(seconds -> with(
                         sample,
                         gap,
-                        new Findings.Gap("all", "writes", 99, gap.window(), seconds * SECOND, seconds * SECOND, null)))
+                        new Findings.Gap(
+                                "all", "writes", 99, gap.window(), seconds * SECOND, seconds * SECOND, null, false)))
                 .toArray(Findings[]::new));
 
         assertThat(ComparisonView.overview(comparison)
@@ -134,8 +135,8 @@ class StoreComparisonTest {
     @Test
     void timeAfterPromotionOrder_isReportedSeparately() {
         Findings ordered = phases(List.of(
-                new Findings.Phase(RunFigures.PROMOTION, new Interval(3 * SECOND, 3 * SECOND), "p2"),
-                new Findings.Phase("first acknowledged write", new Interval(3 * SECOND, 4 * SECOND), "")));
+                new Findings.Phase(RunFigures.PROMOTION, new Interval(3 * SECOND, 3 * SECOND), "p2", false),
+                new Findings.Phase("first acknowledged write", new Interval(3 * SECOND, 4 * SECOND), "", false)));
 
         ScenarioCost etcd = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", ordered)))
@@ -171,7 +172,7 @@ class StoreComparisonTest {
     void redundancy_countsFromTheRecovery() {
         long recovered = Objects.requireNonNull(sample.fault()).toNanos() - sample.zeroNanos();
         Findings redundant = phases(List.of(new Findings.Phase(
-                "full redundancy", new Interval(recovered + SECOND, recovered + 2 * SECOND), "3 of 3 voters")));
+                "full redundancy", new Interval(recovered + SECOND, recovered + 2 * SECOND), "3 of 3 voters", false)));
 
         ScenarioCost etcd = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", redundant)))
@@ -252,8 +253,9 @@ class StoreComparisonTest {
     @Test
     void outage_leavesOutTheWaitForAPromotion() {
         Findings promoted = phases(List.of(
-                new Findings.Phase(RunFigures.PROMOTION, new Interval(SECOND, SECOND), "by the drill"),
-                new Findings.Phase("first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2")));
+                new Findings.Phase(RunFigures.PROMOTION, new Interval(SECOND, SECOND), "by the drill", false),
+                new Findings.Phase(
+                        "first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2", false)));
 
         ScenarioCost cost =
                 ScenarioCost.of("etcd", "etcd-leader-kill", List.of(new JudgedRun("etcd-leader-kill/1", promoted)));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
+import muster.engine.drill.Action;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
@@ -19,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param source the member, node or pod that it concerns; otherwise {@code muster}
  * @param text describes the event
  * @param own true if Muster caused the event, false if it only observed it
+ * @param promotes true if it is the start of a promotion
  */
-public record JournalEvent(Interval at, String source, String text, boolean own) {
+public record JournalEvent(Interval at, String source, String text, boolean own, boolean promotes) {
 
     private static final String OWN = "muster";
+
+    private JournalEvent(Interval at, String source, String text, boolean own) {
+        this(at, source, text, own, false);
+    }
 
     /** Returns the events that are relevant for operators, in the journal's order. Preparatory events are omitted. */
     public static List<JournalEvent> of(Evidence evidence) {
@@ -69,7 +75,9 @@ public record JournalEvent(Interval at, String source, String text, boolean own)
                     fault(at, fault.injection(), "NOT recovered: %s".formatted(fault.evidence()));
                 case Event.ActionStarted action -> {
                     actions.put(action.step(), action);
-                    yield one(at, action.member(), "%s begins".formatted(action.action()));
+                    boolean promotes = action.action().equals(new Action.Promote().id());
+                    yield Stream.of(
+                            new JournalEvent(now(at), action.member(), action.action() + " begins", true, promotes));
                 }
                 case Event.ActionCompleted done -> action(done.command(), done.step(), "done");
                 case Event.ActionFailed failed -> action(now(at), failed.step(), "failed: %s".formatted(failed.why()));

@@ -26,7 +26,8 @@ final class LogEvents {
 
     private static final Pattern MEMBER = Pattern.compile("\\b[0-9a-f]{13,16}\\b");
     private static final Pattern BECAME = Pattern.compile("became (candidate|leader|follower) at term (\\d+)");
-    private static final Pattern VOTED = Pattern.compile("votes for (\\S+) at term (\\d+)");
+    private static final String VOTES_FOR = "votes for ";
+    private static final Pattern VOTED = Pattern.compile(VOTES_FOR + "(\\S+) at term (\\d+)");
     private static final Pattern ELECTED = Pattern.compile("elected leader (\\S+) at term (\\d+)");
     private static final Pattern PROMOTED = Pattern.compile("selected new timeline ID: (\\d+)");
     private static final Pattern RAFT_DETAIL = Pattern.compile("^(?:raft\\.node: )?(\\S+) (?:\\[[^\\]]*\\] )?");
@@ -85,7 +86,7 @@ final class LogEvents {
                 .replaceAll(id -> Matcher.quoteReplacement(names.getOrDefault(id.group(), id.group())));
         Matcher subject = RAFT_DETAIL.matcher(named);
         String own = subject.lookingAt() && subject.group(1).equals(member) ? named.substring(subject.end()) : named;
-        String brief = VOTE.matcher(own).replaceFirst("votes for $1");
+        String brief = VOTE.matcher(own).replaceFirst(VOTES_FOR + "$1");
         return line.times() == 1 ? brief : "%s (%d times)".formatted(brief, line.times());
     }
 

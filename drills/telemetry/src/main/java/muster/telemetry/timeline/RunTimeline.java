@@ -53,7 +53,7 @@ public final class RunTimeline {
         for (JournalEvent journalEvent : JournalEvent.of(evidence)) {
             EventNode event =
                     new EventNode(Source.JOURNAL, journalEvent.source(), journalEvent.text(), journalEvent.at(), null);
-            if (journalEvent.text().equals("promote begins")) {
+            if (journalEvent.promotes()) {
                 promoted(event);
             }
             if (journalEvent.own()) {

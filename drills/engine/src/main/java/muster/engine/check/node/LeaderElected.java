@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import muster.engine.check.Check;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A leader appears, and another one follows in time whenever a fault takes the leader and leaves a majority. A fault within another one is
  * not judged, nor the time after the record of messages ends.
  */
-public record LeaderElected(Duration within) implements WorkloadCheck {
+public record LeaderElected(Duration within) implements WorkloadCheck, Check.Limit {
 
     /** This many terms without a winner are no bad luck. */
     private static final int FRUITLESS_TERMS = 5;
