@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuite name="etcd-leader-kill" tests="8" failures="0" errors="0" skipped="0" time="27.620" timestamp="2026-11-21T02:03:04" hostname="lab">
+<testsuite name="etcd-leader-kill" tests="9" failures="0" errors="0" skipped="0" time="27.620" timestamp="2026-11-21T02:03:04" hostname="lab">
   <properties>
     <property name="run" value="etcd-leader-kill/2026-11-21T02-03-04Z"/>
     <property name="servers" value="etcd 3.4.23"/>
@@ -17,6 +17,8 @@
   <testcase name="fault-effective" classname="muster.etcd-leader-kill" time="0">
   </testcase>
   <testcase name="redundancy-returns" classname="muster.etcd-leader-kill" time="0">
+  </testcase>
+  <testcase name="service-returns" classname="muster.etcd-leader-kill" time="0">
   </testcase>
   <testcase name="everything-healed" classname="muster.etcd-leader-kill" time="0">
   </testcase>
