@@ -44,8 +44,8 @@ public final class ProgramFlags {
      */
     public Optional<StoreDriver> choose(CliContext context, Drill drill) {
         if (drill.onProgram()) {
-            NodeProgram chosen = environment.program(
-                    context, program, drill.program().orElseThrow().kind());
+            NodeProgram chosen =
+                    environment.program(context, program, drill.workload().kind());
             return Optional.of(new NodeDriver(() -> chosen, leaderTypes));
         }
         if (program != null || !leaderTypes.isEmpty() || environment.given()) {

@@ -6,7 +6,7 @@ import muster.catalog.DrillReader;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -66,9 +66,9 @@ public final class SteadinessFlags {
 
     private static int calls(CliContext context, String text) {
         int calls = text.matches("[0-9]{1,6}(/s)?") ? Integer.parseInt(text.replace("/s", "")) : 0;
-        if (calls < 1 || calls > Workload.RATE_LIMIT) {
+        if (calls < 1 || calls > LoadSettings.RATE_LIMIT) {
             throw UserException.usage(
-                    CliError.INVALID_RATE.with(text, Workload.RATE_LIMIT),
+                    CliError.INVALID_RATE.with(text, LoadSettings.RATE_LIMIT),
                     context.typed().with(RATE, "50").suggestion());
         }
         return calls;

@@ -125,7 +125,7 @@ public final class DrillCommandRunner {
     /** Returns the typed command with a lower rate, or with the option to go on if a lower rate would leave a check undecided. */
     private Suggestion whenUnsteady(RunRequest request, OpenCluster cluster) {
         OptionalInt rate = SteadyLimits.of(request.drill(), request.plan().prediction())
-                .lowerRate(request.drill().workload(), cluster.site().members().size());
+                .lowerRate(request.drill().load(), cluster.site().members().size());
         return rate.isPresent()
                 ? context.typed()
                         .with(SteadinessFlags.RATE, Integer.toString(rate.getAsInt()))

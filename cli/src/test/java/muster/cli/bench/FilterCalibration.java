@@ -13,9 +13,9 @@ import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.cluster.Store;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.Operation;
@@ -40,7 +40,7 @@ import muster.lab.LabSite;
  */
 final class FilterCalibration {
 
-    private static final Workload WORKLOAD = new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1));
+    private static final LoadSettings WORKLOAD = new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1));
     private static final List<Duration> LENGTHS =
             List.of(Duration.ofMillis(400), Duration.ofSeconds(1), Duration.ofSeconds(3));
     private static final Duration LEAD = Duration.ofMillis(1_500);

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.logging.LogManager;
 import muster.engine.cluster.Store;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.RunFolder;
@@ -48,7 +48,7 @@ import muster.telemetry.trace.RunTrace;
  */
 final class MonitoringCost {
 
-    private static final Workload WORKLOAD = new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1));
+    private static final LoadSettings WORKLOAD = new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1));
     private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(5);
 
     private final LabSite site;

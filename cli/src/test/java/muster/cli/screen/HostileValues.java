@@ -86,7 +86,7 @@ public record HostileValues(int round, String text) {
                     TEXT,
                     List.of(TEXT),
                     TEXT,
-                    sample.workload(),
+                    sample.load(),
                     sample.timeline(),
                     sample.expect(),
                     new Runbook(TEXT, TEXT, TEXT, TEXT));

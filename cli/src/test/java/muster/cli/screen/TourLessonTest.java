@@ -46,7 +46,7 @@ class TourLessonTest {
                 sample.believes(),
                 sample.teaches(),
                 sample.store(),
-                sample.workload(),
+                sample.load(),
                 List.of(sample.timeline().getFirst()),
                 List.of(new LostWrites(0)),
                 sample.runbook());

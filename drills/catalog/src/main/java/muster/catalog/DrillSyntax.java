@@ -24,11 +24,12 @@ import muster.catalog.shape.QuantityFormat;
 import muster.engine.check.Check;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.history.StoreKind;
-import muster.engine.workload.ClientProgram;
+import muster.engine.workload.CallCapability;
+import muster.engine.workload.Workload;
 import muster.engine.yaml.YamlPosition;
 
 /**
@@ -81,7 +82,7 @@ final class DrillSyntax {
                                             "k3s-pods")))),
             Optional.of(List.of()));
 
-    private static final Field<Workload> WORKLOAD =
+    private static final Field<LoadSettings> WORKLOAD =
             new Field<>("workload", "Open-loop load during the drill, or a client program.", WorkloadSyntax.SHAPE);
 
     private static final Field<List<LocatedValue<Step>>> TIMELINE =
@@ -218,10 +219,10 @@ final class DrillSyntax {
     }
 
     private static boolean workloadFits(FieldValues values) {
-        ClientProgram program = values.get(WORKLOAD).program();
-        if (program != null) {
+        Workload workload = values.get(WORKLOAD).workload();
+        if (!workload.bindings().isEmpty()) {
             return ProgramRules.storeFits(
-                    program, values.get(STORE), problem -> values.refuse(values.position(WORKLOAD), problem));
+                    workload, values.get(STORE), problem -> values.refuse(values.position(WORKLOAD), problem));
         }
         if (kind(values).program()) {
             values.refuse(
@@ -229,7 +230,7 @@ final class DrillSyntax {
                     "a program needs a workload of its protocol: use a kind such as lin-kv or broadcast");
             return false;
         }
-        if (kind(values) != StoreKind.POSTGRES && values.get(WORKLOAD).kind() == Workload.Kind.BANK) {
+        if (kind(values) != StoreKind.POSTGRES && workload.capabilities().contains(CallCapability.ACCOUNTS)) {
             values.refuse(
                     values.position(WORKLOAD),
                     "%s does not support the bank workload: use kind register or insert, or store postgres"
@@ -237,7 +238,7 @@ final class DrillSyntax {
             return false;
         }
         boolean leased = kind(values).leader() == StoreKind.Leader.LEASED;
-        if (leased && values.get(WORKLOAD).kind() != Workload.Kind.INSERT) {
+        if (leased && !workload.capabilities().contains(CallCapability.ELEMENTS)) {
             values.refuse(
                     values.position(WORKLOAD), "the lease holder processes each object only once: use kind insert");
             return false;
@@ -246,7 +247,8 @@ final class DrillSyntax {
     }
 
     private static boolean expectFits(FieldValues values) {
-        if (values.get(EXPECT).isEmpty() && values.get(WORKLOAD).program() == null) {
+        if (values.get(EXPECT).isEmpty()
+                && values.get(WORKLOAD).workload().checks().isEmpty()) {
             values.refuse(
                     values.position(EXPECT),
                     "the key \"expect\" is missing; expected " + EXPECT.shape().expected());
@@ -269,7 +271,8 @@ final class DrillSyntax {
                                 .formatted(check.id()));
                 fits = false;
             }
-            Optional<String> reason = ExpectSyntax.undecidable(check, values.get(WORKLOAD));
+            Optional<String> reason =
+                    ExpectSyntax.undecidable(check, values.get(WORKLOAD).workload());
             if (reason.isPresent()) {
                 values.refuse(expected.position(), reason.get());
                 fits = false;

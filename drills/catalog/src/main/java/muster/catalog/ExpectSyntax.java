@@ -1,5 +1,13 @@
 package muster.catalog;
 
+import static muster.engine.workload.CallCapability.ACCOUNTS;
+import static muster.engine.workload.CallCapability.ELEMENTS;
+import static muster.engine.workload.CallCapability.LOCAL_READS;
+import static muster.engine.workload.CallCapability.READS;
+import static muster.engine.workload.CallCapability.READ_BACK;
+import static muster.engine.workload.CallCapability.REGISTERS;
+import static muster.engine.workload.CallCapability.WRITES;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +46,12 @@ import muster.engine.check.WriteGap;
 import muster.engine.check.WriteLatency;
 import muster.engine.check.WritesStop;
 import muster.engine.check.session.Guarantee;
-import muster.engine.drill.Workload;
+import muster.engine.workload.CallCapability;
+import muster.engine.workload.ReadWriteWorkload;
+import muster.engine.workload.Workload;
 
 /** Defines the checks of the field {@code expect}. */
 final class ExpectSyntax {
-
-    private static final String ACCOUNTS = "it checks registers, and this workload has accounts";
 
     private static final Field<DurationLimit> GAP_AT_MOST = new Field<>(
             "at-most",
@@ -167,58 +175,48 @@ final class ExpectSyntax {
 
     /** Returns why a check could never have a result with a given workload; empty if it could. */
     static Optional<String> undecidable(Check check, Workload workload) {
-        if (workload.program() != null) {
-            return problemUnless(
-                    check instanceof Elections,
-                    check,
-                    "this workload has a client program with checks of its own; remove the line");
+        if (workload.checks().stream().anyMatch(own -> own.id().equals(check.id()))) {
+            return Optional.of("%s is checked in every run of this workload: remove the line".formatted(check.id()));
         }
-        boolean writes = workload.writesPercent() + workload.swapsPercent() > 0;
-        boolean reads = workload.readsPercent() + workload.swapsPercent() > 0;
-        boolean registers = workload.kind() != Workload.Kind.BANK;
+        return needs(check).stream()
+                .filter(need -> !workload.capabilities().contains(need))
+                .findFirst()
+                .map(need -> "%s could never be decided: %s".formatted(check.id(), lack(need, workload)));
+    }
+
+    private static List<CallCapability> needs(Check check) {
         return switch (check) {
-            case WriteGap gap -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case LostWrites lost -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case LossesSalvaged salvaged ->
-                problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case RestoredToSnapshot back ->
-                problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case WriteLatency latency -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case WritesStop stop -> problemUnless(writes, check, "no call of the workload writes (reads: 100%)");
-            case Linearizable linearizable ->
-                problemUnless(
-                        writes && reads && registers,
-                        check,
-                        registers
-                                ? "it needs calls that read and calls that write"
-                                : "transfers and snapshots are not register operations; use the check bank");
-            case Elections elections -> Optional.empty();
-            case LocalReadsAnswer local -> Optional.empty();
-            case LocalReadGap gap -> Optional.empty();
-            case StaleLocalReads stale ->
-                problemUnless(
-                        writes && registers,
-                        check,
-                        registers ? "no call of the workload writes (reads: 100%)" : ACCOUNTS);
-            case StalenessBound staleness ->
-                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
-            case SessionGuarantees guarantees ->
-                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
-            case BrokenGuarantees guarantees ->
-                problemUnless(writes && registers, check, registers ? "no call of the workload writes" : ACCOUNTS);
-            case ElementsPersist elements ->
-                problemUnless(
-                        workload.kind() == Workload.Kind.INSERT && writes && workload.readsPercent() > 0,
-                        check,
-                        "it needs a workload of kind insert that reads and inserts");
-            case BankInvariant bank ->
-                problemUnless(
-                        workload.kind() == Workload.Kind.BANK && writes,
-                        check,
-                        "it needs a workload of kind bank that transfers");
-            case FaultEffective _, ServiceReturns _, WorkloadCheck _ -> Optional.empty();
-            case RedundancyReturns returns -> Optional.empty();
-            case SecondaryLostWrites secondary -> Optional.empty();
+            case WriteGap _, WriteLatency _, WritesStop _ -> List.of(WRITES);
+            case LostWrites _, LossesSalvaged _, RestoredToSnapshot _ -> List.of(READ_BACK, WRITES);
+            case Linearizable _ -> List.of(REGISTERS, WRITES, READS);
+            case LocalReadsAnswer _, LocalReadGap _ -> List.of(LOCAL_READS);
+            case StaleLocalReads _, StalenessBound _, SessionGuarantees _, BrokenGuarantees _ ->
+                List.of(LOCAL_READS, REGISTERS, WRITES);
+            case ElementsPersist _ -> List.of(ELEMENTS, WRITES, READS);
+            case BankInvariant _ -> List.of(ACCOUNTS, WRITES);
+            case Elections _,
+                    FaultEffective _,
+                    RedundancyReturns _,
+                    ServiceReturns _,
+                    SecondaryLostWrites _,
+                    WorkloadCheck _ -> List.of();
+        };
+    }
+
+    private static String lack(CallCapability need, Workload workload) {
+        return switch (need) {
+            case WRITES ->
+                "no call of the workload writes" + (workload instanceof ReadWriteWorkload ? " (reads: 100%)" : "");
+            case READS -> "it needs calls that read and calls that write";
+            case REGISTERS ->
+                workload.capabilities().contains(ACCOUNTS)
+                        ? "transfers and snapshots are not register operations; use the check bank"
+                        : "the calls of %s are not register operations; remove the line".formatted(workload.kind());
+            case LOCAL_READS -> "%s makes no local reads; remove the line".formatted(workload.kind());
+            case READ_BACK ->
+                "the writes of %s cannot be read back; its own checks account for them".formatted(workload.kind());
+            case ELEMENTS -> "it needs a workload of kind insert that reads and inserts";
+            case ACCOUNTS -> "it needs a workload of kind bank that transfers";
         };
     }
 
@@ -243,12 +241,6 @@ final class ExpectSyntax {
                     ServiceReturns _,
                     SecondaryLostWrites _ -> false;
         };
-    }
-
-    private static Optional<String> problemUnless(boolean decidable, Check check, String reason) {
-        return decidable
-                ? Optional.empty()
-                : Optional.of("%s could never be decided: %s".formatted(check.id(), reason));
     }
 
     private static Keyword<Guarantee> guarantee(Guarantee guarantee, String doc) {

@@ -7,20 +7,19 @@ import java.util.function.Consumer;
 import muster.catalog.shape.SpellingSuggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
-import muster.engine.workload.ClientProgram;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.Variant;
+import muster.engine.workload.Workload;
 import muster.engine.yaml.QuotedText;
-import org.jspecify.annotations.Nullable;
 
 /** The constraints between a workload's client program and the rest of its drill. Each method reports at most one problem. */
 final class ProgramRules {
 
     private ProgramRules() {}
 
-    static boolean storeFits(ClientProgram program, String store, Consumer<String> refuse) {
+    static boolean storeFits(Workload program, String store, Consumer<String> refuse) {
         if (program.bindings().containsKey(store)) {
             return true;
         }
@@ -32,8 +31,8 @@ final class ProgramRules {
         return false;
     }
 
-    static boolean decisionFits(Workload workload, DrillDecision decision, Consumer<String> refuse) {
-        List<String> known = workload.program() instanceof ComparedProgram compared
+    static boolean decisionFits(LoadSettings workload, DrillDecision decision, Consumer<String> refuse) {
+        List<String> known = workload.workload() instanceof ComparedWorkload compared
                 ? compared.variants().stream().map(Variant::name).toList()
                 : List.of();
         Optional<String> unknown = decision.options().stream()
@@ -51,22 +50,22 @@ final class ProgramRules {
         return unknown.isEmpty();
     }
 
-    static boolean timelineFits(Workload workload, List<Step> timeline, Consumer<String> refuse) {
+    static boolean timelineFits(LoadSettings workload, List<Step> timeline, Consumer<String> refuse) {
         Optional<String> problem =
-                timelineProblem(workload.program(), Step.flatten(timeline).toList());
+                timelineProblem(workload.workload(), Step.flatten(timeline).toList());
         problem.ifPresent(refuse);
         return problem.isEmpty();
     }
 
-    private static Optional<String> timelineProblem(@Nullable ClientProgram program, List<Step> steps) {
+    private static Optional<String> timelineProblem(Workload program, List<Step> steps) {
         boolean provokes = steps.stream().anyMatch(Step.Provoke.class::isInstance);
-        if (provokes && (program == null || program.provocation().isEmpty())) {
+        if (provokes && program.provocation().isEmpty()) {
             return Optional.of("this workload has no fault of its own to provoke: use a step \"inject\"");
         }
         List<Step> timed = steps.stream()
                 .filter(step -> step instanceof Step.Steady || step instanceof Step.Provoke)
                 .toList();
-        if (program != null
+        if (!program.spansAllSteps()
                 && (timed.size() < 2
                         || timed.getFirst() instanceof Step.Provoke
                         || timed.getLast() instanceof Step.Provoke)) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import muster.catalog.shape.Choice;
 import muster.catalog.shape.Field;
@@ -18,29 +19,31 @@ import muster.catalog.shape.TaggedShape;
 import muster.catalog.shape.ValueShape;
 import muster.catalog.workload.WorkloadDefinition;
 import muster.catalog.workload.Workloads;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
+import muster.engine.workload.BankWorkload;
+import muster.engine.workload.CallMix;
+import muster.engine.workload.InsertWorkload;
+import muster.engine.workload.ReadWriteWorkload;
+import muster.engine.workload.RegisterWorkload;
 
 /** Defines the fields of {@code workload}. */
 final class WorkloadSyntax {
 
-    private static final Choice<Workload.Kind> READS_AND_WRITES = new Choice<>(
+    private static final Function<CallMix, ReadWriteWorkload> REGISTERS = RegisterWorkload::new;
+    private static final Choice<Function<CallMix, ReadWriteWorkload>> READS_AND_WRITES = new Choice<>(
             "kind",
             List.of(
-                    new Keyword.WithoutValue<>(
-                            "register", "A few registers, each written again and again.", Workload.Kind.REGISTER),
+                    new Keyword.WithoutValue<>("register", "A few registers, each written again and again.", REGISTERS),
                     new Keyword.WithoutValue<>(
                             "insert",
                             "Elements of a set, each inserted once under an id of its own.",
-                            Workload.Kind.INSERT),
+                            InsertWorkload::new),
                     new Keyword.WithoutValue<>(
                             "bank",
                             "Transfers between accounts of constant sum, and reads of all of them at once.",
-                            Workload.Kind.BANK)));
-    private static final Field<Workload.Kind> KIND = new Field<>(
-            "kind",
-            "Kind of data to read and write (default: registers).",
-            READS_AND_WRITES,
-            Optional.of(Workload.Kind.REGISTER));
+                            BankWorkload::new)));
+    private static final Field<Function<CallMix, ReadWriteWorkload>> KIND = new Field<>(
+            "kind", "Kind of data to read and write (default: registers).", READS_AND_WRITES, Optional.of(REGISTERS));
 
     private static final Field<Integer> CLIENTS = new Field<>(
             "clients", "How many clients share the load; each talks to one member.", new IntegerShape(1, 64));
@@ -81,9 +84,9 @@ final class WorkloadSyntax {
             "deadline",
             "How long a client waits for an answer (default: 1s).",
             QuantityFormat.DEADLINE,
-            Optional.of(Workload.DEADLINE_LIMIT));
+            Optional.of(LoadSettings.DEADLINE_LIMIT));
 
-    static final ValueShape<Workload> SHAPE = new TaggedShape<>(
+    static final ValueShape<LoadSettings> SHAPE = new TaggedShape<>(
             anyKind(),
             programs(),
             new Fields<>(
@@ -106,8 +109,8 @@ final class WorkloadSyntax {
         return new Keyword.WithoutValue<>(kind, doc, kind);
     }
 
-    private static SequencedMap<String, Fields<Workload>> programs() {
-        SequencedMap<String, Fields<Workload>> programs = new LinkedHashMap<>();
+    private static SequencedMap<String, Fields<LoadSettings>> programs() {
+        SequencedMap<String, Fields<LoadSettings>> programs = new LinkedHashMap<>();
         for (WorkloadDefinition each : Workloads.ALL) {
             Field<Integer> clients = new Field<>(
                     CLIENTS.name(),
@@ -121,7 +124,7 @@ final class WorkloadSyntax {
                     each.kind(),
                     new Fields<>(
                             fields,
-                            values -> Optional.of(new Workload(
+                            values -> Optional.of(new LoadSettings(
                                     each.program().apply(values),
                                     values.get(clients),
                                     values.get(ITERATIONS),
@@ -130,8 +133,8 @@ final class WorkloadSyntax {
         return programs;
     }
 
-    private static Optional<Workload> make(FieldValues values) {
-        Workload.Kind kind = values.get(KIND);
+    private static Optional<LoadSettings> make(FieldValues values) {
+
         int keys = values.get(KEYS);
         int reads = values.get(READS);
         int local = values.get(LOCAL_READS);
@@ -149,15 +152,15 @@ final class WorkloadSyntax {
                             .formatted(reads, local, swaps));
             return Optional.empty();
         }
-        if (swaps > 0 && kind != Workload.Kind.REGISTER) {
+        ReadWriteWorkload workload = values.get(KIND).apply(new CallMix(keys, reads, local, swaps));
+        if (swaps > 0 && !(workload instanceof RegisterWorkload)) {
             values.refuse(values.position(SWAPS), "swaps need a workload of kind register: remove this key");
             return Optional.empty();
         }
-        if (kind == Workload.Kind.BANK && keys < 2) {
+        if (workload instanceof BankWorkload && keys < 2) {
             values.refuse(values.position(KEYS), "a transfer needs two accounts: make keys at least 2");
             return Optional.empty();
         }
-        return Optional.of(new Workload(
-                kind, values.get(CLIENTS), values.get(RATE), keys, reads, local, swaps, values.get(DEADLINE)));
+        return Optional.of(new LoadSettings(workload, values.get(CLIENTS), values.get(RATE), values.get(DEADLINE)));
     }
 }

@@ -302,7 +302,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "reads: 100%",
                         "11:5: write-gap could never be decided: no call of the workload writes (reads: 100%)",
                         "12:5: lost-writes could never be decided: no call of the workload writes (reads: 100%)",
-                        "13:5: linearizable could never be decided: it needs calls that read and calls that write"),
+                        "13:5: linearizable could never be decided: no call of the workload writes (reads: 100%)"),
                 // YAML features that drills do not support
                 reader(
                         "teaches: [quorum]",

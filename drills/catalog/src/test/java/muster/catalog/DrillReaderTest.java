@@ -32,13 +32,13 @@ import muster.engine.cluster.Direction;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.UserException;
 import muster.engine.fault.ClockJump;
 import muster.engine.fault.Fault;
@@ -50,6 +50,8 @@ import muster.engine.fault.PeerScope;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessPause;
 import muster.engine.fault.ProcessStop;
+import muster.engine.workload.CallMix;
+import muster.engine.workload.InsertWorkload;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +77,7 @@ class DrillReaderTest {
 
         SourcedDrill slower = DrillReader.withRate(read(comment + Samples.VALID), 25);
 
-        assertThat(slower.drill().workload().ratePerSecond()).isEqualTo(25);
+        assertThat(slower.drill().load().ratePerSecond()).isEqualTo(25);
         assertThat(slower.text()).isEqualTo(comment + Samples.VALID.replace("rate: 100/s", "rate: 25/s"));
     }
 
@@ -91,7 +93,7 @@ class DrillReaderTest {
                         "One election, nothing lost.",
                         List.of("quorum"),
                         "etcd",
-                        new Workload(3, 100, 4, 50, 0, Duration.ofSeconds(1)),
+                        new LoadSettings(3, 100, 4, 50, 0, Duration.ofSeconds(1)),
                         List.of(
                                 new Step.Steady(Duration.ofSeconds(1)),
                                 new Step.Inject(
@@ -135,7 +137,7 @@ class DrillReaderTest {
                         .replace("at-most: predicted", "at-most: 1500ms")
                         .replace("- linearizable", "- linearizable\n  - writes-stop\n  - local-reads-answer"))
                 .drill();
-        assertThat(drill.workload()).isEqualTo(new Workload(3, 100, 4, 40, 20, Duration.ofMillis(250)));
+        assertThat(drill.load()).isEqualTo(new LoadSettings(3, 100, 4, 40, 20, Duration.ofMillis(250)));
         assertThat(drill.timeline())
                 .contains(new Step.Inject(
                         new ProcessStop(),
@@ -171,8 +173,9 @@ class DrillReaderTest {
                         "workload: {clients: 3, rate: 100/s, keys: 4, reads: 50%,",
                         "workload: {kind: insert, clients: 3, rate: 100/s, keys: 4, reads: 30%, local-reads: 20%,"))
                 .drill();
-        assertThat(drill.workload())
-                .isEqualTo(new Workload(Workload.Kind.INSERT, 3, 100, 4, 30, 20, 0, Duration.ofSeconds(1)));
+        assertThat(drill.load())
+                .isEqualTo(
+                        new LoadSettings(new InsertWorkload(new CallMix(4, 30, 20, 0)), 3, 100, Duration.ofSeconds(1)));
     }
 
     static Stream<Arguments> faults() {

@@ -27,7 +27,10 @@ class ProgramRulesTest {
         etcd-lock-fencing | provoke: 12s | provoke: 31s | at most 30s
         etcd-lock-fencing | - steady: 3s | - provoke: 3s | from the first steady step to the last
         etcd-lock-fencing | variant: lease-only | variant: lease-onyl | unknown variant "lease-onyl"
-        etcd-lock-fencing | teaches: | expect: [linearizable]\\nteaches: | checks of its own
+        etcd-lock-fencing | teaches: | expect: [linearizable]\\nteaches: | are not register operations
+        etcd-lock-fencing | teaches: | expect: [{lost-writes: 0}]\\nteaches: | cannot be read back
+        postgres-retry-storm | teaches: | expect: [{write-gap: {at-most: 2s}}]\\nteaches: | no call of the workload writes
+        node-kv | teaches: | expect: [linearizable]\\nteaches: | checked in every run of this workload
         etcd-leader-kill | - steady: 5s | - provoke: 5s | no fault of its own
         """)
     void misuse_isRefusedWithItsPlaceAndTheFix(String drill, String from, String to, String expected)
@@ -46,5 +49,16 @@ class ProgramRulesTest {
                 DrillReader.read(Samples.SHIPPED.resolve("etcd-lock-fencing.yaml")), Duration.ofSeconds(1));
 
         assertThat(held.drill().steps(Step.Provoke.class)).containsExactly(new Step.Provoke(Duration.ofSeconds(1)));
+    }
+
+    @Test
+    void workloadWhoseFunctionsWrite_mayExpectAWriteGap() throws IOException {
+        String text = Files.readString(Samples.SHIPPED.resolve("node-counter.yaml"))
+                + "expect: [{write-gap: {at-most: 2s}}]\n";
+
+        assertThat(DrillReader.read(Files.writeString(folder.resolve("mine.yaml"), text))
+                        .drill()
+                        .expect())
+                .hasSize(1);
     }
 }

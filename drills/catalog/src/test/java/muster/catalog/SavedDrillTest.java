@@ -43,7 +43,7 @@ class SavedDrillTest {
         assertThat(saved).isNotEqualTo(Samples.VALID);
 
         assertThat(read(saved).drill()).isEqualTo(read(Samples.VALID).drill());
-        assertThat(DrillReader.withRate(read(saved), 20).drill().workload().ratePerSecond())
+        assertThat(DrillReader.withRate(read(saved), 20).drill().load().ratePerSecond())
                 .isEqualTo(20);
         assertThat(DrillReader.withHold(read(saved), Duration.ofSeconds(90))
                         .drill()

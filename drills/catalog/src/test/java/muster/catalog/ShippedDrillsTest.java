@@ -14,7 +14,7 @@ import muster.engine.drill.DrillDecision;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.Step;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.Variant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +36,7 @@ class ShippedDrillsTest {
     }
 
     static Stream<Path> withVariants() {
-        return shipped().stream()
-                .filter(file -> DrillReader.read(file).drill().workload().program() instanceof ComparedProgram);
+        return shipped().stream().filter(file -> DrillReader.read(file).drill().workload() instanceof ComparedWorkload);
     }
 
     @Test

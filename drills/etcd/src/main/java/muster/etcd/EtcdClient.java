@@ -3,7 +3,6 @@ package muster.etcd;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.Response;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
@@ -12,21 +11,20 @@ import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.history.LogPosition;
+import muster.engine.cluster.PendingCalls;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A workload client of one member. Every write is a transaction that writes the register and a second key, which is
- * unique to this write.
+ * unique to this write. {@link EtcdRequests} lists its functions.
  */
 final class EtcdClient implements Client {
 
@@ -38,9 +36,8 @@ final class EtcdClient implements Client {
     private final RunKeys keys;
     private final PutOption leased;
     private final MemberNames names;
-    private final Map<Long, CompletableFuture<Outcome>> inFlight = new ConcurrentHashMap<>();
-    private final AtomicLong sent = new AtomicLong();
-    private volatile boolean closed;
+    private final EtcdRequests requests;
+    private final PendingCalls inFlight = new PendingCalls(EtcdOutcomes::of);
 
     EtcdClient(io.etcd.jetcd.Client client, RunKeys keys, long lease, MemberNames names) {
         this.client = client;
@@ -48,33 +45,20 @@ final class EtcdClient implements Client {
         this.keys = keys;
         this.leased = PutOption.builder().withLeaseId(lease).build();
         this.names = names;
+        this.requests = new EtcdRequests(client, keys, leased, names);
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
-        if (closed) {
-            return CompletableFuture.completedFuture(new Outcome.Refused("not sent: its client is closed"));
-        }
-        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        long turn = sent.getAndIncrement();
-        inFlight.put(turn, outcome);
-        if (closed) {
-            outcome.complete(new Outcome.Unknown("its client was closed"));
-        }
-        var _ = dispatch(call).whenComplete((acked, error) -> {
-            inFlight.remove(turn);
-            outcome.complete(error == null ? Objects.requireNonNull(acked) : EtcdOutcomes.of(error));
-        });
-        return outcome;
+    public CompletableFuture<Outcome> send(Call call, Duration deadline) {
+        return inFlight.send(() -> dispatch(call));
     }
 
     private CompletableFuture<Outcome> dispatch(Call call) {
         ByteSequence register = keys.register(call.key());
         return switch (call.kind()) {
-            case FUNCTION -> throw new IllegalArgumentException("a function needs a session");
+            case FUNCTION -> requests.send(call.key(), Objects.requireNonNull(call.request()));
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
-                CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: etcd does not support the bank workload"));
+                CompletableFuture.completedFuture(Outcome.Refused.notSent("etcd does not support the bank workload"));
             case INSERT ->
                 kv.txn()
                         .If(comparison(register, null))
@@ -82,7 +66,7 @@ final class EtcdClient implements Client {
                         .commit()
                         .thenApply(answer -> answer.isSucceeded()
                                 ? written(call, answer)
-                                : new Outcome.Refused("%s already exists".formatted(call.key())));
+                                : new Outcome.Refused(RefusalCode.CONFLICT, "%s already exists".formatted(call.key())));
             case READ -> kv.get(register).thenApply(this::observed);
             case LOCAL_READ -> kv.get(register, SERIALIZABLE).thenApply(this::observed);
             case WRITE -> kv.txn().Then(puts(call)).commit().thenApply(answer -> written(call, answer));
@@ -110,31 +94,23 @@ final class EtcdClient implements Client {
     }
 
     private Outcome observed(GetResponse answer) {
-        return new Outcome.Acked(value(answer.getKvs()), stamp(answer));
+        return new Outcome.Acked(value(answer.getKvs()), names.stamp(answer));
     }
 
     private Outcome written(Call call, TxnResponse answer) {
         if (answer.isSucceeded()) {
-            return new Outcome.Acked(call.argument(), stamp(answer));
+            return new Outcome.Acked(call.argument(), names.stamp(answer));
         }
-        return new Outcome.Acked(value(answer.getGetResponses().getFirst().getKvs()), stamp(answer));
+        return new Outcome.Acked(value(answer.getGetResponses().getFirst().getKvs()), names.stamp(answer));
     }
 
-    private static @Nullable String value(List<KeyValue> found) {
+    static @Nullable String value(List<KeyValue> found) {
         return found.isEmpty() ? null : found.getFirst().getValue().toString(StandardCharsets.UTF_8);
-    }
-
-    private LogPosition stamp(Response answer) {
-        Response.Header header = answer.getHeader();
-        return new LogPosition(names.of(header.getMemberId()), header.getRaftTerm(), header.getRevision());
     }
 
     @Override
     public void close() {
-        closed = true;
-        for (CompletableFuture<Outcome> outcome : inFlight.values()) {
-            outcome.complete(new Outcome.Unknown("its client was closed"));
-        }
+        inFlight.close();
         client.close();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import muster.engine.command.ForeignText;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ final class EtcdOutcomes {
     static Outcome of(Throwable error) {
         CallNotSent neverSent = find(CallNotSent.class, error);
         if (neverSent != null) {
-            return new Outcome.Refused("not sent: " + describe(neverSent));
+            return Outcome.Refused.notSent(describe(neverSent));
         }
         StatusRuntimeException status = find(StatusRuntimeException.class, error);
         if (status == null) {
@@ -41,9 +42,9 @@ final class EtcdOutcomes {
     private static Outcome of(Status status) {
         String why = describe(status);
         return switch (status.getCode()) {
+            case NOT_FOUND -> new Outcome.Refused(RefusalCode.NOT_FOUND, why);
+            case ALREADY_EXISTS -> new Outcome.Refused(RefusalCode.CONFLICT, why);
             case INVALID_ARGUMENT,
-                    NOT_FOUND,
-                    ALREADY_EXISTS,
                     PERMISSION_DENIED,
                     UNAUTHENTICATED,
                     FAILED_PRECONDITION,

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.cluster.StoreSession;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
@@ -118,12 +117,6 @@ public final class EtcdStore implements Store {
     public Client open(String run, Member member) {
         long lease = lease(run);
         return new EtcdClient(connect(run, member), new RunKeys(run), lease, names);
-    }
-
-    @Override
-    public StoreSession session(String run, String scope, Member member) {
-        return new EtcdSession(
-                () -> connect(run, member), key -> new RunKeys(run).scoped(scope, key), lease(run), names);
     }
 
     private long lease(String run) {

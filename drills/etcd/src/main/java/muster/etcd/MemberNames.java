@@ -1,7 +1,9 @@
 package muster.etcd;
 
+import io.etcd.jetcd.Response;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import muster.engine.history.LogPosition;
 
 /** Maps member ids to names, based on the members' own responses. A member has the same id until it loses its data. */
 final class MemberNames {
@@ -19,5 +21,11 @@ final class MemberNames {
     String of(long id) {
         String name = names.get(id);
         return name == null ? Long.toHexString(id) : name;
+    }
+
+    /** Returns who gave a response, and where its log stood. */
+    LogPosition stamp(Response answer) {
+        Response.Header header = answer.getHeader();
+        return new LogPosition(of(header.getMemberId()), header.getRaftTerm(), header.getRevision());
     }
 }

@@ -78,7 +78,7 @@ final class EtcdOutcomesTest {
         Status status = Status.UNAVAILABLE
                 .withDescription("down")
                 .withCause(new CallNotSent("Connection refused", new ConnectException("Connection refused")));
-        assertThat(of(status)).isEqualTo(new Outcome.Refused("not sent: Connection refused"));
+        assertThat(of(status)).isEqualTo(Outcome.Refused.notSent("Connection refused"));
     }
 
     @Test

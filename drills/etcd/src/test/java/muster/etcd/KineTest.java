@@ -22,10 +22,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
@@ -88,7 +88,7 @@ final class KineTest {
                 "No writes.",
                 List.of(),
                 "etcd",
-                new Workload(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
                 List.of(kill),
                 List.of(),
                 new Runbook("s", "f", "d", "v"));

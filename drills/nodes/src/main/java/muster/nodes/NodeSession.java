@@ -3,26 +3,46 @@ package muster.nodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import muster.engine.cluster.Call;
+import muster.engine.cluster.Client;
 import muster.engine.cluster.Request;
-import muster.engine.cluster.StoreSession;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.nodes.program.NodeMessage;
 
 /**
  * One client of one node. A request's text is the type of a message, and its parameters are the names and the JSON values of the other
- * fields, in turn. An acknowledged outcome has the JSON of the reply's {@code value} or {@code messages}. A refusal begins with
- * {@code error CODE}, unless the node was down.
+ * fields, in turn. An acknowledged outcome has the JSON of the reply's {@code value} or {@code messages}.
  */
-final class NodeSession implements StoreSession {
+final class NodeSession implements Client {
     /** The errors after which a request did not, and never will, take effect. */
-    private static final Set<Long> DEFINITE = Set.of(1L, 10L, 11L, 12L, 14L, 20L, 21L, 22L, 30L);
+    private static final Map<Long, RefusalCode> DEFINITE = Map.of(
+            1L,
+            RefusalCode.OTHER,
+            10L,
+            RefusalCode.OTHER,
+            11L,
+            RefusalCode.OTHER,
+            12L,
+            RefusalCode.OTHER,
+            14L,
+            RefusalCode.OTHER,
+            20L,
+            RefusalCode.NOT_FOUND,
+            21L,
+            RefusalCode.CONFLICT,
+            22L,
+            RefusalCode.PRECONDITION_FAILED,
+            30L,
+            RefusalCode.CONFLICT);
 
     private static final int TEXT_LENGTH = 200;
 
@@ -39,7 +59,18 @@ final class NodeSession implements StoreSession {
     }
 
     @Override
-    public Outcome send(Request request, Duration deadline) throws InterruptedException {
+    public CompletableFuture<Outcome> send(Call call, Duration deadline) {
+        Request request = call.request();
+        try {
+            return CompletableFuture.completedFuture(
+                    request == null ? Outcome.Refused.notSent(NodeStore.ONLY_ITS_REQUESTS) : ask(request, deadline));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.completedFuture(new Outcome.Unknown("its client was stopped"));
+        }
+    }
+
+    private Outcome ask(Request request, Duration deadline) throws InterruptedException {
         ObjectNode body = NodeMessage.body(request.text()).put("msg_id", ++lastId);
         for (int i = 0; i < request.parameters().size(); i += 2) {
             body.set(
@@ -51,7 +82,7 @@ final class NodeSession implements StoreSession {
         }
         Optional<RelayLink> link = hub.link(node);
         if (link.isEmpty()) {
-            return new Outcome.Refused("the node is down");
+            return new Outcome.Refused(RefusalCode.NOT_SENT, "the node is down");
         }
         replies.clear();
         link.get().deliver(new NodeMessage(name, node, body));
@@ -85,7 +116,8 @@ final class NodeSession implements StoreSession {
         long code = Objects.requireNonNullElse(reply.number("code"), 0L);
         String why =
                 brief("error %d: %s".formatted(code, reply.body().path("text").asText("no text")));
-        return DEFINITE.contains(code) ? new Outcome.Refused(why) : new Outcome.Unknown(why);
+        RefusalCode refusal = DEFINITE.get(code);
+        return refusal == null ? new Outcome.Unknown(why) : new Outcome.Refused(refusal, why);
     }
 
     private static String brief(String text) {

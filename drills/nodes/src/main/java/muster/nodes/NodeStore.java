@@ -18,7 +18,6 @@ import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.ProgramHosts;
 import muster.engine.cluster.ProgramStore;
-import muster.engine.cluster.StoreSession;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
@@ -32,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A program of Maelstrom's protocol as a store. Only a workload's own client program can call it, and nothing is read back. */
 public final class NodeStore implements ProgramStore {
+    static final String ONLY_ITS_REQUESTS = "a program is sent only the requests that its workload names";
+
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     private final StoreKind kind;
@@ -125,7 +126,7 @@ public final class NodeStore implements ProgramStore {
     }
 
     @Override
-    public StoreSession session(String run, String variant, Member member) {
+    public Client open(String run, Member member) {
         return new NodeSession(Objects.requireNonNull(hub, "the program was not started"), member.name());
     }
 
@@ -149,13 +150,8 @@ public final class NodeStore implements ProgramStore {
     }
 
     @Override
-    public Client open(String run, Member member) {
-        throw new UnsupportedOperationException("a program is sent only the requests that its workload names");
-    }
-
-    @Override
     public Outcome serve(Member member, Duration deadline) {
-        return new Outcome.Refused("a program is sent only the requests that its workload names");
+        return Outcome.Refused.notSent(ONLY_ITS_REQUESTS);
     }
 
     @Override

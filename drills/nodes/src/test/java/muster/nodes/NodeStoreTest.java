@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.cluster.Call;
 import muster.engine.cluster.Request;
 import muster.engine.history.ChecksummedLog;
 import muster.engine.history.NodeEvent;
@@ -59,12 +60,13 @@ class NodeStoreTest {
         return new NodeStore(StoreKind.RAFT_NODES, hosts, program, List.of());
     }
 
-    private Outcome call(int node, String type) throws InterruptedException {
-        return store.session("run", "main", hosts.members().get(node))
-                .send(new Request(type, List.of()), type.equals("crash") ? Duration.ZERO : PATIENCE);
+    private Outcome call(int node, String type) {
+        return store.open("run", hosts.members().get(node))
+                .send(Call.of(0, "main", new Request(type, List.of())), type.equals("crash") ? Duration.ZERO : PATIENCE)
+                .join();
     }
 
-    private String value(int node, String type) throws InterruptedException {
+    private String value(int node, String type) {
         return Objects.requireNonNull(((Outcome.Acked) call(node, type)).value());
     }
 

@@ -51,7 +51,7 @@ class LongRunTest {
                     sample.believes(),
                     sample.teaches(),
                     sample.store(),
-                    sample.workload(),
+                    sample.load(),
                     sample.timeline(),
                     checks,
                     sample.runbook());

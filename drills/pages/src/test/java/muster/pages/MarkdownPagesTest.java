@@ -98,7 +98,7 @@ class MarkdownPagesTest {
                 drill.believes(),
                 drill.teaches(),
                 drill.store(),
-                drill.workload(),
+                drill.load(),
                 drill.timeline(),
                 drill.expect(),
                 drill.runbook(),

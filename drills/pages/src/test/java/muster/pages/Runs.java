@@ -192,7 +192,7 @@ public final class Runs {
                 HOSTILE,
                 drill.teaches(),
                 drill.store(),
-                drill.workload(),
+                drill.load(),
                 drill.timeline(),
                 drill.expect(),
                 new Runbook(HOSTILE, HOSTILE, HOSTILE, HOSTILE));
@@ -224,7 +224,7 @@ public final class Runs {
                         "",
                         List.of(),
                         "etcd",
-                        SampleEvidence.drill().workload(),
+                        SampleEvidence.drill().load(),
                         List.of(),
                         List.of(),
                         new Runbook("", "", "", "")),
@@ -243,7 +243,7 @@ public final class Runs {
                 "",
                 List.of(),
                 "etcd",
-                SampleEvidence.drill().workload(),
+                SampleEvidence.drill().load(),
                 List.of(new Step.Steady(Duration.ofSeconds(5))),
                 List.of(new LostWrites(0), new Linearizable()),
                 new Runbook("", "", "", ""));

@@ -58,7 +58,7 @@ final class PooledConnection {
         return switch (call.kind()) {
             case READ, LOCAL_READ -> read(call, statements.read());
             case SNAPSHOT, LOCAL_SNAPSHOT -> read(call, statements.snapshot());
-            case FUNCTION -> throw new IllegalArgumentException("a function needs a session");
+            case FUNCTION -> throw new IllegalArgumentException("a function runs in its client's session");
             case INSERT -> write(call, statements.insert());
             case TRANSFER -> write(call, statements.transfer());
             case WRITE -> write(call, statements.write());

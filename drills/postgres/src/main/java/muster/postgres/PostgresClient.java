@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.cluster.PendingCalls;
+import muster.engine.cluster.Request;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One workload client, assigned to one server, its home. It sends writes and reads to the primary that {@link PrimaryResolver} finds, and
  * local reads to its home. It never resends a call. Reads and writes use separate connections, so that hung writes do not block reads.
+ * Functions go to its home, over one {@link PostgresSession}.
  */
 final class PostgresClient implements Client {
 
@@ -54,52 +57,51 @@ final class PostgresClient implements Client {
     private final Member home;
     private final RunStatements statements;
     private final PostgresConnections connections;
-    private final PrimaryResolver primaries;
+    private final Supplier<PrimaryResolver> primaries;
+    private final PostgresSession session;
     private final Map<Member, Route> routes = new ConcurrentHashMap<>();
-    private final Map<Long, CompletableFuture<Outcome>> inFlight = new ConcurrentHashMap<>();
-    private final AtomicLong sent = new AtomicLong();
-    private volatile boolean closed;
+    private final PendingCalls inFlight = new PendingCalls(defect -> {
+        throw new IllegalStateException(defect);
+    });
 
-    PostgresClient(Member home, RunStatements statements, PostgresConnections connections, PrimaryResolver primaries) {
+    /** @param primaries is asked only for reads and writes, because it starts to poll the servers */
+    PostgresClient(
+            Member home,
+            RunSchema schema,
+            String traceparent,
+            PostgresConnections connections,
+            Supplier<PrimaryResolver> primaries) {
         this.home = home;
-        this.statements = statements;
+        this.statements = new RunStatements(schema, traceparent);
         this.connections = connections;
         this.primaries = primaries;
+        this.session = new PostgresSession(home, connections, schema, traceparent);
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
-        if (closed) {
-            return CompletableFuture.completedFuture(new Outcome.Refused("not sent: its client is closed"));
+    public CompletableFuture<Outcome> send(Call call, Duration deadline) {
+        Request request = call.request();
+        return inFlight.send(() -> request == null
+                ? CompletableFuture.supplyAsync(() -> performUnlessStopped(call), Thread::startVirtualThread)
+                : CompletableFuture.completedFuture(session.send(call.key(), request, deadline)));
+    }
+
+    private Outcome performUnlessStopped(Call call) {
+        try {
+            return perform(call);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Outcome.Unknown("its client was stopped");
         }
-        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        long turn = sent.getAndIncrement();
-        inFlight.put(turn, outcome);
-        if (closed) {
-            outcome.complete(new Outcome.Unknown("its client was closed"));
-        }
-        Thread.ofVirtual().start(() -> {
-            try {
-                outcome.complete(perform(call));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                outcome.complete(new Outcome.Unknown("its client was stopped"));
-            } catch (RuntimeException | Error e) {
-                outcome.completeExceptionally(e);
-            } finally {
-                inFlight.remove(turn);
-            }
-        });
-        return outcome;
     }
 
     private Outcome perform(Call call) throws InterruptedException {
-        @Nullable Member server = call.kind().local() ? home : primaries.choose(home, WAIT_LIMIT);
+        @Nullable Member server = call.kind().local() ? home : primaries.get().choose(home, WAIT_LIMIT);
         if (server == null) {
-            return new Outcome.Refused("not sent: no primary: " + primaries.why());
+            return Outcome.Refused.notSent("no primary: " + primaries.get().why());
         }
         Route route = routes.computeIfAbsent(server, this::route);
-        if (closed) {
+        if (inFlight.closed()) {
             route.close();
         }
         ConnectionPool pool = route.lines(call.kind());
@@ -110,7 +112,7 @@ final class PostgresClient implements Client {
             return PostgresOutcomes.connecting(e);
         }
         if (connection == null) {
-            return new Outcome.Refused("not sent: %s at %s".formatted(pool.limit(), server.name()));
+            return Outcome.Refused.notSent("%s at %s".formatted(pool.limit(), server.name()));
         }
         return perform(call, pool, connection);
     }
@@ -135,9 +137,10 @@ final class PostgresClient implements Client {
 
     private Route route(Member server) {
         ConnectionPool.Opener opener = generation -> open(server, generation);
+        PrimaryResolver resolver = primaries.get();
         return new Route(
-                new ConnectionPool(MOST_READS, opener, () -> primaries.generation(server)),
-                new ConnectionPool(MOST_WRITES, opener, () -> primaries.generation(server)));
+                new ConnectionPool(MOST_READS, opener, () -> resolver.generation(server)),
+                new ConnectionPool(MOST_WRITES, opener, () -> resolver.generation(server)));
     }
 
     private PooledConnection open(Member server, long generation) throws SQLException {
@@ -148,10 +151,8 @@ final class PostgresClient implements Client {
 
     @Override
     public void close() {
-        closed = true;
-        for (CompletableFuture<Outcome> outcome : inFlight.values()) {
-            outcome.complete(new Outcome.Unknown("its client was closed"));
-        }
+        inFlight.close();
+        session.close();
         routes.values().forEach(Route::close);
     }
 }

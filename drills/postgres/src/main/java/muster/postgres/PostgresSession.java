@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Request;
-import muster.engine.cluster.StoreSession;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
@@ -19,15 +18,16 @@ import muster.postgres.connection.PostgresOutcomes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client program at one PostgreSQL server, in autocommit mode.
+ * The one connection on which a client's functions run, in autocommit mode. One thread uses it at a time; only {@link #close} may come
+ * from another.
  *
  * <p>A request is SQL with a {@code ?} for each parameter; several statements take one round trip together. <code>{name}</code> stands for
- * a table of the session's scope in the run's schema. Within quotes, it is the name of a prepared transaction that the clean-up finds. The
+ * a table of the call's scope in the run's schema. Within quotes, it is the name of a prepared transaction that the clean-up finds. The
  * value of the outcome is the first value of the first result; none if no statement returns a row.
  *
  * <p>At the deadline the session closes its socket and sends no cancel request, as most clients with a time-out do.
  */
-final class PostgresSession implements StoreSession {
+final class PostgresSession {
     private static final Pattern NAME = Pattern.compile("\\{([a-z0-9_]+)}");
 
     /** If Muster hangs, or loses its network, an open transaction must not hold back VACUUM for long. */
@@ -35,20 +35,19 @@ final class PostgresSession implements StoreSession {
 
     private final Member server;
     private final PostgresConnections connections;
-    private final String prefix;
+    private final RunSchema schema;
     private final String comment;
     private final AtomicReference<@Nullable Connection> open = new AtomicReference<>();
 
-    PostgresSession(
-            Member server, PostgresConnections connections, RunSchema schema, String scope, String traceparent) {
+    PostgresSession(Member server, PostgresConnections connections, RunSchema schema, String traceparent) {
         this.server = server;
         this.connections = connections;
-        this.prefix = "%s.%s_".formatted(schema.name(), scope.replace('-', '_'));
+        this.schema = schema;
         this.comment = " /*traceparent='%s'*/".formatted(traceparent);
     }
 
-    @Override
-    public Outcome send(Request request, Duration deadline) {
+    Outcome send(String scope, Request request, Duration deadline) {
+        String prefix = "%s.%s_".formatted(schema.name(), scope.replace('-', '_'));
         Connection connection;
         try {
             connection = connected();
@@ -98,8 +97,8 @@ final class PostgresSession implements StoreSession {
         return connection;
     }
 
-    @Override
-    public void close() {
+    /** Drops the connection without a word to the server, as the death of a client does. */
+    void close() {
         Connection connection = open.getAndSet(null);
         if (connection != null) {
             PostgresConnections.abandon(connection);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.cluster.StoreSession;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.Evidence;
@@ -98,7 +97,7 @@ public final class PostgresStore implements Store {
     }
 
     @Override
-    public List<String> sessionInstrument() {
+    public List<String> functionInstrument() {
         return Stream.concat(
                         Stream.of(
                                 "workload: pgjdbc, one connection for each client; at its deadline a call closes the socket, and sends no cancel request"),
@@ -109,17 +108,7 @@ public final class PostgresStore implements Store {
     @Override
     public Client open(String run, Member member) {
         String traceparent = new TraceContext(run).traceparent(name(), member.name());
-        return new PostgresClient(member, new RunStatements(RunSchema.of(run), traceparent), connections, primaries());
-    }
-
-    @Override
-    public StoreSession session(String run, String scope, Member member) {
-        return new PostgresSession(
-                member,
-                connections,
-                RunSchema.of(run),
-                scope,
-                new TraceContext(run).traceparent(name(), member.name()));
+        return new PostgresClient(member, RunSchema.of(run), traceparent, connections, this::primaries);
     }
 
     private synchronized PrimaryResolver primaries() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
@@ -55,7 +56,8 @@ final class FailoverTest {
     }
 
     private static CompletableFuture<Outcome> write(Client client, long op) {
-        return client.send(new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null));
+        return client.send(
+                new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null), LoadSettings.DEADLINE_LIMIT);
     }
 
     private LeadershipView view() throws InterruptedException {
@@ -179,7 +181,9 @@ final class FailoverTest {
                             .isInstanceOfSatisfying(
                                     Outcome.Refused.class,
                                     refused -> assertThat(refused.why()).contains("no primary", "p2: a standby")));
-            assertThat(client.send(new Call(2, Operation.Kind.LOCAL_READ, "k0", null, null))
+            assertThat(client.send(
+                                    new Call(2, Operation.Kind.LOCAL_READ, "k0", null, null),
+                                    LoadSettings.DEADLINE_LIMIT)
                             .get(10, TimeUnit.SECONDS))
                     .isInstanceOfSatisfying(Outcome.Acked.class, read -> {
                         assertThat(read.value()).isEqualTo("v0");

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import muster.engine.cluster.Call;
+import muster.engine.cluster.Client;
 import muster.engine.cluster.Request;
 import muster.engine.cluster.Store;
-import muster.engine.cluster.StoreSession;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.postgres.connection.PostgresAccess;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -38,9 +41,18 @@ final class PostgresSessionTest {
     }
 
     @CanIgnoreReturnValue
-    private static @Nullable String sql(StoreSession session, String text, String... parameters)
-            throws InterruptedException {
-        Outcome outcome = session.send(new Request(text, List.of(parameters)), LIMIT);
+    private static @Nullable String sql(Client client, String text, String... parameters) {
+        return sqlIn("main", client, text, parameters);
+    }
+
+    private static Outcome send(String scope, Client client, Duration deadline, String text, String... parameters) {
+        return client.send(Call.of(0, scope, new Request(text, List.of(parameters))), deadline)
+                .join();
+    }
+
+    @CanIgnoreReturnValue
+    private static @Nullable String sqlIn(String scope, Client client, String text, String... parameters) {
+        Outcome outcome = send(scope, client, LIMIT, text, parameters);
         assertThat(outcome).isInstanceOf(Outcome.Acked.class);
         return ((Outcome.Acked) outcome).value();
     }
@@ -48,12 +60,13 @@ final class PostgresSessionTest {
     @Test
     void scopes_haveTablesOfTheirOwn_whichTheRemovalCounts() throws InterruptedException {
         store.prepare("scopes", LIMIT);
-        try (StoreSession one = store.session("scopes", "the-one", servers.member("p1"));
-                StoreSession other = store.session("scopes", "other", servers.member("p1"))) {
-            sql(one, "CREATE TABLE {notes} (note text); INSERT INTO {notes} VALUES (?)", "'; {notes} --");
+        try (Client one = store.open("scopes", servers.member("p1"));
+                Client other = store.open("scopes", servers.member("p1"))) {
+            sqlIn("the-one", one, "CREATE TABLE {notes} (note text); INSERT INTO {notes} VALUES (?)", "'; {notes} --");
             sql(other, "CREATE TABLE {notes} (note text)");
 
-            assertThat(sql(one, "BEGIN; SELECT note FROM {notes}; COMMIT")).isEqualTo("'; {notes} --");
+            assertThat(sqlIn("the-one", one, "BEGIN; SELECT note FROM {notes}; COMMIT"))
+                    .isEqualTo("'; {notes} --");
             assertThat(sql(other, "SELECT note FROM {notes}")).isNull();
         }
         assertThat(store.remove("scopes", LIMIT)).isEqualTo(new Store.Removal(1, 0));
@@ -62,13 +75,12 @@ final class PostgresSessionTest {
     @Test
     void statementPastItsDeadline_isUnknownAndStillCommits() throws InterruptedException {
         store.prepare("late", LIMIT);
-        try (StoreSession locker = store.session("late", "main", servers.member("p1"));
-                StoreSession writer = store.session("late", "main", servers.member("p1"))) {
+        try (Client locker = store.open("late", servers.member("p1"));
+                Client writer = store.open("late", servers.member("p1"))) {
             sql(writer, "CREATE TABLE {rows} (id integer)");
             sql(locker, "BEGIN; LOCK TABLE {rows}");
 
-            Outcome outcome =
-                    writer.send(new Request("INSERT INTO {rows} VALUES (1)", List.of()), Duration.ofMillis(200));
+            Outcome outcome = send("main", writer, Duration.ofMillis(200), "INSERT INTO {rows} VALUES (1)");
             while (!"1".equals(sql(locker, "SELECT count(*) FROM pg_locks WHERE NOT granted"))) {
                 Thread.sleep(20);
             }
@@ -83,7 +95,7 @@ final class PostgresSessionTest {
     @Test
     void removal_rollsBackOnlyThePreparedTransactionsOfItsRun() throws InterruptedException {
         store.prepare("doubt", LIMIT);
-        try (StoreSession session = store.session("doubt", "main", servers.member("p1"))) {
+        try (Client session = store.open("doubt", servers.member("p1"))) {
             sql(session, "CREATE TABLE {rows} (id integer)");
             sql(session, "BEGIN; INSERT INTO {rows} VALUES (1); PREPARE TRANSACTION '{t1}'");
             sql(session, "BEGIN; PREPARE TRANSACTION 'of another'");
@@ -91,6 +103,26 @@ final class PostgresSessionTest {
             assertThat(store.remove("doubt", LIMIT).left()).isZero();
             assertThat(sql(session, "SELECT string_agg(gid, ',') FROM pg_prepared_xacts"))
                     .isEqualTo("of another");
+        }
+    }
+
+    @Test
+    void refusals_haveTheirCodes() throws InterruptedException {
+        store.prepare("codes", LIMIT);
+        try (Client one = store.open("codes", servers.member("p1"));
+                Client other = store.open("codes", servers.member("p1"))) {
+            sql(one, "CREATE TABLE {rows} AS SELECT 1 AS n; ALTER TABLE {rows} ADD CHECK (n > 0)");
+            sql(one, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT n FROM {rows}");
+            sql(other, "UPDATE {rows} SET n = 2");
+            List<Outcome> outcomes = new ArrayList<>(List.of(send("main", one, LIMIT, "UPDATE {rows} SET n = 3")));
+            outcomes.add(send("main", other, LIMIT, "UPDATE {rows} SET n = 0"));
+            sql(one, "ROLLBACK");
+            sql(one, "BEGIN; LOCK TABLE {rows}");
+            outcomes.add(send("main", other, LIMIT, "BEGIN; LOCK TABLE {rows} NOWAIT"));
+
+            assertThat(outcomes)
+                    .extracting(outcome -> ((Outcome.Refused) outcome).code())
+                    .containsExactly(RefusalCode.CONFLICT, RefusalCode.CONSTRAINT, RefusalCode.LOCK_TIMEOUT);
         }
     }
 }

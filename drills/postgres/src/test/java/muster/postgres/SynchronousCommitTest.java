@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
@@ -50,7 +51,7 @@ final class SynchronousCommitTest {
     }
 
     private CompletableFuture<Outcome> write(long op) {
-        return client.send(new Call(op, Operation.Kind.WRITE, "k" + op, "v" + op, null));
+        return client.send(new Call(op, Operation.Kind.WRITE, "k" + op, "v" + op, null), LoadSettings.DEADLINE_LIMIT);
     }
 
     private CompletableFuture<Outcome> waitingWrite(long op) {
@@ -71,7 +72,7 @@ final class SynchronousCommitTest {
                 .isInstanceOfSatisfying(
                         StatusSample.ReplicationSample.class,
                         server -> assertThat(server.waiters()).isPositive());
-        assertThat(client.send(new Call(2, Operation.Kind.READ, "k1", null, null))
+        assertThat(client.send(new Call(2, Operation.Kind.READ, "k1", null, null), LoadSettings.DEADLINE_LIMIT)
                         .get(10, TimeUnit.SECONDS))
                 .as("nobody sees the row while its commit waits")
                 .isInstanceOfSatisfying(
@@ -91,7 +92,8 @@ final class SynchronousCommitTest {
         // The client refuses calls until it has seen the promotion.
         Awaitility.await()
                 .atMost(LIMIT)
-                .untilAsserted(() -> assertThat(client.send(new Call(3, Operation.Kind.READ, "k1", null, null))
+                .untilAsserted(() -> assertThat(client.send(
+                                        new Call(3, Operation.Kind.READ, "k1", null, null), LoadSettings.DEADLINE_LIMIT)
                                 .get(10, TimeUnit.SECONDS))
                         .as("the client finds the new primary")
                         .isInstanceOfSatisfying(Outcome.Acked.class, read -> {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.TraceContext;
@@ -24,7 +25,7 @@ final class TracedStatementsTest {
                 PostgresStore store = new PostgresStore(servers.members(), PostgresAccess.lab())) {
             store.prepare(RUN, Duration.ofSeconds(10));
             try (Client client = store.open(RUN, servers.member("p1"))) {
-                assertThat(client.send(new Call(0, Operation.Kind.WRITE, "k", "v", null))
+                assertThat(client.send(new Call(0, Operation.Kind.WRITE, "k", "v", null), LoadSettings.DEADLINE_LIMIT)
                                 .get(10, TimeUnit.SECONDS))
                         .isInstanceOf(Outcome.Acked.class);
             }

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
@@ -106,7 +107,8 @@ final class WriteThroughput {
                     new Outcome.Unknown("under way"),
                     null);
             history.sending(op);
-            Outcome outcome = client.send(new Call(id, Operation.Kind.WRITE, key, "v" + id, null))
+            Outcome outcome = client.send(
+                            new Call(id, Operation.Kind.WRITE, key, "v" + id, null), LoadSettings.DEADLINE_LIMIT)
                     .get();
             history.done(op.ended(System.nanoTime() - begin, outcome));
             if (!outcome.acknowledged()) {

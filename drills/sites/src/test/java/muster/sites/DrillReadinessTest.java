@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
@@ -121,7 +121,7 @@ class DrillReadinessTest {
                 "Something.",
                 List.of(),
                 "etcd",
-                new Workload(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
                 List.of(new Step.Inject(new ProcessKill(), target, Duration.ofSeconds(15), List.of())),
                 List.of(),
                 new Runbook("s", "f", "d", "v"));

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.Fault;
@@ -202,7 +202,7 @@ class ManagedPostgresTest {
                 "a claim",
                 List.of(),
                 "postgres",
-                new Workload(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
                 timeline,
                 List.of(),
                 new Runbook("s", "f", "d", "v"));

@@ -13,10 +13,10 @@ import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.fault.NodeReboot;
 import muster.engine.history.StateFolder;
 import muster.kubernetes.FakeApi;
@@ -90,7 +90,7 @@ class SoleServerClusterTest {
                 "Something.",
                 List.of(),
                 "etcd",
-                new Workload(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
                 List.of(new Step.Inject(new NodeReboot(), new Target.Leader(), Duration.ofSeconds(5), List.of())),
                 List.of(),
                 new Runbook("s", "f", "d", "v"));

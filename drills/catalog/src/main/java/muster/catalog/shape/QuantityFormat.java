@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 
 /** Defines texts with a unit: durations, rates and percentages. */
 public final class QuantityFormat {
@@ -25,13 +25,13 @@ public final class QuantityFormat {
             text -> duration(text).filter(length -> length.compareTo(DRILL_LIMIT) <= 0));
 
     /** The deadline of a call. */
-    public static final FormattedShape<Duration> DEADLINE = lengthUpTo(Workload.DEADLINE_LIMIT);
+    public static final FormattedShape<Duration> DEADLINE = lengthUpTo(LoadSettings.DEADLINE_LIMIT);
 
     /** A rate such as {@code 200/s}. */
     public static final FormattedShape<Integer> RATE = new FormattedShape<>(
-            "calls per second such as 200/s, at most %d/s".formatted(Workload.RATE_LIMIT),
+            "calls per second such as 200/s, at most %d/s".formatted(LoadSettings.RATE_LIMIT),
             Pattern.compile("^[1-9][0-9]{0,5} ?/ ?s$"),
-            text -> Optional.of(number(text)).filter(rate -> rate <= Workload.RATE_LIMIT));
+            text -> Optional.of(number(text)).filter(rate -> rate <= LoadSettings.RATE_LIMIT));
 
     /** A percentage such as {@code 50%}. */
     public static final FormattedShape<Integer> PERCENT = new FormattedShape<>(

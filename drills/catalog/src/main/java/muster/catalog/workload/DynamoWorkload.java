@@ -16,13 +16,13 @@ import muster.engine.history.StoreKind;
 import muster.engine.json.Json;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
 
 /** A workload with wrong and right variants on Muster's leaderless store, whose requests each name their merge rule and their quorum. */
-interface DynamoWorkload extends ComparedProgram {
+interface DynamoWorkload extends ComparedWorkload {
     int REPLICAS = 3;
 
     /**
@@ -59,7 +59,7 @@ interface DynamoWorkload extends ComparedProgram {
 
     @Override
     default List<WorkloadCheck> checks() {
-        return Stream.concat(ComparedProgram.super.checks().stream(), Stream.of(new ProgramRuns()))
+        return Stream.concat(ComparedWorkload.super.checks().stream(), Stream.of(new ProgramRuns()))
                 .toList();
     }
 

@@ -17,14 +17,14 @@ import muster.engine.history.Operation;
 import muster.engine.history.StoreKind;
 import muster.engine.json.Json;
 import muster.engine.workload.Binding;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
 import muster.engine.workload.VariantResult;
 
 /** Each node is asked again and again which peers it suspects. The anomaly is a new suspicion of a peer that runs. */
-record FailureDetectors() implements ComparedProgram {
+record FailureDetectors() implements ComparedWorkload {
     static final WorkloadDefinition DEFINITION = new WorkloadDefinition(
             "failure-detector",
             "The nodes of a leaderless store are asked which peers they suspect.",
@@ -70,7 +70,7 @@ record FailureDetectors() implements ComparedProgram {
 
     @Override
     public List<WorkloadCheck> checks() {
-        return Stream.concat(ComparedProgram.super.checks().stream(), Stream.of(new ProgramRuns()))
+        return Stream.concat(ComparedWorkload.super.checks().stream(), Stream.of(new ProgramRuns()))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -13,10 +14,11 @@ import muster.engine.cluster.Request;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
@@ -30,7 +32,7 @@ import muster.engine.workload.VariantResult;
  * {@code on-call} transaction takes one of two doctors off call if both are on, and back if he or she is off. That repairs a write skew soon,
  * so the final state proves nothing: the check counts the committed transactions that saw nobody on call.
  */
-record IsolationLevels() implements ComparedProgram {
+record IsolationLevels() implements ComparedWorkload {
 
     private static final String KIND = "isolation-levels";
     private static final int MOST_CLIENTS = 8;
@@ -83,6 +85,11 @@ record IsolationLevels() implements ComparedProgram {
     @Override
     public String anomaly() {
         return "lost updates or write skews";
+    }
+
+    @Override
+    public Set<String> writes() {
+        return Set.of("write-counter", "write-shift");
     }
 
     @Override
@@ -187,7 +194,7 @@ record IsolationLevels() implements ComparedProgram {
                 .filter(transaction -> SHARED.equals(transaction.argument()))
                 .toList();
         List<Operation> aborted = contended.stream()
-                .filter(transaction -> transaction.refusedWith("SQLSTATE 40"))
+                .filter(transaction -> transaction.refused(RefusalCode.CONFLICT))
                 .toList();
         if (lost > 0) {
             showLostUpdate(history, result);

@@ -15,10 +15,11 @@ import muster.catalog.shape.IntegerShape;
 import muster.engine.check.Quantities;
 import muster.engine.cluster.Request;
 import muster.engine.history.Operation;
+import muster.engine.history.RefusalCode;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
@@ -34,7 +35,7 @@ import muster.engine.workload.VariantResult;
  *
  * @param leaseSeconds the time to live of a lock. No client renews it
  */
-record LeaseLock(int leaseSeconds) implements ComparedProgram {
+record LeaseLock(int leaseSeconds) implements ComparedWorkload {
 
     private static final String KIND = "lease-lock";
     private static final Field<Integer> LEASE = new Field<>(
@@ -80,6 +81,11 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
     @Override
     public String anomaly() {
         return ANOMALY;
+    }
+
+    @Override
+    public Set<String> writes() {
+        return Set.of("write");
     }
 
     @Override
@@ -257,7 +263,7 @@ record LeaseLock(int leaseSeconds) implements ComparedProgram {
     }
 
     private static boolean fenced(Operation write) {
-        return write.refusedWith("comparison failed");
+        return write.refused(RefusalCode.PRECONDITION_FAILED);
     }
 
     private static String written(Operation write) {

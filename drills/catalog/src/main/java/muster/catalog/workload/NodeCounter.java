@@ -48,6 +48,11 @@ record NodeCounter(boolean negative) implements NodeWorkload {
     }
 
     @Override
+    public Set<String> writes() {
+        return Set.of("add");
+    }
+
+    @Override
     public List<WorkloadCheck> ownChecks() {
         return List.of(new SumReached());
     }

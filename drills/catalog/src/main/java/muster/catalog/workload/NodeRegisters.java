@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,6 +29,8 @@ import muster.engine.history.LogPosition;
 import muster.engine.history.NodeEvent;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
+import muster.engine.workload.CallCapability;
 import muster.engine.workload.ProgramContext;
 
 /**
@@ -93,37 +96,42 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
         });
     }
 
-    /** Returns the calls as those on registers, with their ids. A refused compare-and-set says nothing: error 22 has no current value. */
+    @Override
+    public Set<CallCapability> capabilities() {
+        return Set.of(CallCapability.WRITES, CallCapability.READS, CallCapability.REGISTERS);
+    }
+
+    @Override
+    public Operation asReadOrWrite(Operation call) {
+        return onRegister(call);
+    }
+
+    /** A refused compare-and-set says nothing: error 22 has no current value. */
+    private static Operation onRegister(Operation call) {
+        String[] values = Objects.requireNonNull(call.argument()).split(" ", -1);
+        if (call.name().equals("read")) {
+            Outcome absent = new Outcome.Acked(null, new LogPosition(call.endpoint(), 0, 0));
+            return call.as(
+                    Operation.Kind.READ,
+                    values[0],
+                    null,
+                    null,
+                    call.refused(RefusalCode.NOT_FOUND) ? absent : call.outcome());
+        }
+        boolean swaps = call.name().equals("cas");
+        String value = values[values.length - 1];
+        return call.as(
+                swaps ? Operation.Kind.COMPARE_AND_SET : Operation.Kind.WRITE,
+                values[0],
+                value,
+                swaps ? values[1] : null,
+                call.outcome() instanceof Outcome.Acked acked
+                        ? new Outcome.Acked(value, acked.stamp())
+                        : call.outcome());
+    }
+
     private static List<Operation> onRegisters(Evidence evidence) {
-        return evidence.ops().stream()
-                .map(op -> {
-                    String[] values = Objects.requireNonNull(op.argument()).split(" ", -1);
-                    boolean reads = op.name().equals("read");
-                    boolean swaps = op.name().equals("cas");
-                    String argument = reads ? null : values[values.length - 1];
-                    Outcome outcome = switch (op.outcome()) {
-                        case Outcome.Acked acked when !reads -> new Outcome.Acked(argument, acked.stamp());
-                        case Outcome.Refused refused
-                        when reads && refused.why().startsWith("error 20:") ->
-                            new Outcome.Acked(null, new LogPosition(op.endpoint(), 0, 0));
-                        default -> op.outcome();
-                    };
-                    return new Operation(
-                            op.id(),
-                            op.client(),
-                            op.process(),
-                            reads ? Operation.Kind.READ : swaps ? Operation.Kind.COMPARE_AND_SET : Operation.Kind.WRITE,
-                            values[0],
-                            argument,
-                            swaps ? values[1] : null,
-                            op.endpoint(),
-                            op.dueNanos(),
-                            op.sentNanos(),
-                            op.doneNanos(),
-                            outcome,
-                            null);
-                })
-                .toList();
+        return evidence.ops().stream().map(NodeRegisters::onRegister).toList();
     }
 
     /** The check {@link Linearizable}, with the likely cause of a violation. */
@@ -161,9 +169,7 @@ record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
         }
 
         private static Verdict judge(Evidence evidence, List<Operation> calls) {
-            return new Linearizable()
-                    .evaluate(
-                            new Evidence(evidence.facts(), evidence.journal(), calls, List.of(), List.of(), List.of()));
+            return new Linearizable().evaluate(evidence.withCalls(calls));
         }
 
         /**

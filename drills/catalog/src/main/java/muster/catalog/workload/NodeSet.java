@@ -66,6 +66,11 @@ record NodeSet(boolean broadcast) implements NodeWorkload {
     }
 
     @Override
+    public Set<String> writes() {
+        return Set.of(adds());
+    }
+
+    @Override
     public List<WorkloadCheck> ownChecks() {
         return List.of(new NothingLost(adds()));
     }

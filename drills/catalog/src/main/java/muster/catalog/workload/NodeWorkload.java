@@ -22,11 +22,11 @@ import muster.engine.history.Outcome;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ClientProgram;
 import muster.engine.workload.ProgramContext;
+import muster.engine.workload.Workload;
 
 /** A workload for a program that speaks Maelstrom's protocol. It sends only the requests that its kind has there. */
-interface NodeWorkload extends ClientProgram {
+interface NodeWorkload extends Workload {
     /** The most clients that a drill may ask for. Each node has at least one. */
     int MOST_CLIENTS = 64;
 

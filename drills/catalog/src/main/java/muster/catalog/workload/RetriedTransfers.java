@@ -4,19 +4,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
@@ -31,7 +32,7 @@ import muster.engine.workload.VariantResult;
  * <p>A transfer that is applied twice keeps the sum of the balances. So each application adds a row to a ledger without any constraint, and the
  * check counts those rows for each transfer.
  */
-record RetriedTransfers() implements ComparedProgram {
+record RetriedTransfers() implements ComparedWorkload {
 
     private static final String KIND = "retried-transfers";
 
@@ -102,6 +103,11 @@ record RetriedTransfers() implements ComparedProgram {
     }
 
     @Override
+    public Set<String> writes() {
+        return Set.of("attempt");
+    }
+
+    @Override
     public Optional<String> provocation() {
         return Optional.of(
                 "another connection locks the accounts, and ends the first of Muster's backends that wait for them");
@@ -146,7 +152,7 @@ record RetriedTransfers() implements ComparedProgram {
                 failures = outcome.acknowledged() ? 0 : failures + 1;
                 timeOuts.addAndGet(outcome instanceof Outcome.Unknown ? 1 : 0);
                 if (failures >= MOST_ABANDONED) {
-                    Thread.sleep(Workload.DEADLINE_LIMIT);
+                    Thread.sleep(LoadSettings.DEADLINE_LIMIT);
                     context.waitWhile(() -> context.provocation().isPresent());
                 }
             } while (!outcome.acknowledged() && !context.variant().equals(NO_RETRY) && context.running());

@@ -18,7 +18,7 @@ import muster.engine.history.Operation;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
@@ -31,7 +31,7 @@ import muster.engine.workload.VariantResult;
  *
  * @param service how long each query takes
  */
-record RetryStorm(Duration service) implements ComparedProgram {
+record RetryStorm(Duration service) implements ComparedWorkload {
 
     private static final String KIND = "retry-storm";
     private static final Field<Duration> SERVICE = new Field<>(

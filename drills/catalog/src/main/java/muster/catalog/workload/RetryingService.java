@@ -54,18 +54,10 @@ final class RetryingService {
             pool.getLast().require("connect");
         }
         List<ProgramContext.Task> tasks = context.eachClient(client -> () -> serve(pool.get(client)));
-        tasks.add(this::arrive);
+        // No request is shed: their number is what the storm consists of.
+        context.atRate(context.ratePerSecond(), Integer.MAX_VALUE, (_, _) -> this::request);
         tasks.add(() -> TableStall.run(context, primary, (_, _) -> {}));
         context.parallel(tasks);
-    }
-
-    /** An open loop: a request arrives when it is due, whatever became of the earlier ones. */
-    private void arrive() throws InterruptedException {
-        long period = TimeUnit.SECONDS.toNanos(1) / context.ratePerSecond();
-        for (long due = context.nowNanos(); context.running(); due += period) {
-            context.fork(this::request);
-            TimeUnit.NANOSECONDS.sleep(due + period - context.nowNanos());
-        }
     }
 
     private void serve(Caller connection) throws InterruptedException {

@@ -8,6 +8,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.workload.Caller;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
@@ -23,9 +24,6 @@ final class TransferCoordinator {
 
     /** One of this many transfers goes to the closed account. */
     private static final int CLOSED_EVERY = 5;
-
-    /** The SQLSTATE with which the closed account refuses money. */
-    private static final String CHECK_VIOLATION = "23514";
 
     private final ProgramContext context;
     private final Caller debited;
@@ -142,7 +140,7 @@ final class TransferCoordinator {
     /** Sends one row of the outbox. The inbox makes it safe to do that twice. */
     private boolean deliver(OpenOperation parent, String transfer, String account) throws InterruptedException {
         Operation credit = credited.under(parent).call("credit", transfer, account);
-        return (done(credit) || credit.refusedWith(CHECK_VIOLATION))
+        return (done(credit) || credit.refused(RefusalCode.CONSTRAINT))
                 && done(debited.under(parent).call(done(credit) ? "confirm" : "refund", transfer));
     }
 

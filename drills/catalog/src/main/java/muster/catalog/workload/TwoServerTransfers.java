@@ -13,10 +13,11 @@ import muster.catalog.error.CatalogError;
 import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
+import muster.engine.history.RefusalCode;
 import muster.engine.history.StoreKind;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
@@ -29,7 +30,7 @@ import muster.engine.workload.VariantResult;
  *
  * <p>Some transfers go to a closed account, which makes two-phase commit roll back, and the saga compensate.
  */
-record TwoServerTransfers() implements ComparedProgram {
+record TwoServerTransfers() implements ComparedWorkload {
 
     private static final String KIND = "two-server-transfers";
 
@@ -57,9 +58,6 @@ record TwoServerTransfers() implements ComparedProgram {
             B: INSERT INTO inbox ... ON CONFLICT DO NOTHING; UPDATE ...; COMMIT
             A: DELETE FROM outbox ...; refund if B refused; COMMIT
             """);
-
-    /** The SQLSTATE of a write that waited for a lock until {@code lock_timeout}. */
-    private static final String LOCKED = "55P03";
 
     private static final Duration OBSERVE_EVERY = Duration.ofMillis(100);
 
@@ -158,8 +156,9 @@ record TwoServerTransfers() implements ComparedProgram {
         Predicate<Operation> unattended = op -> deaths.stream()
                 .anyMatch(dead -> op.sentNanos() >= dead.sentNanos() && op.doneNanos() <= dead.doneNanos());
         List<Operation> probes = history.of("probe").stream().filter(unattended).toList();
-        List<Operation> blocked =
-                probes.stream().filter(probe -> probe.refusedWith(LOCKED)).toList();
+        List<Operation> blocked = probes.stream()
+                .filter(probe -> probe.refused(RefusalCode.LOCK_TIMEOUT))
+                .toList();
         List<Operation> wrong = history.acknowledged("sum").stream()
                 .filter(unattended)
                 .filter(op -> !balanced(op))
@@ -169,7 +168,7 @@ record TwoServerTransfers() implements ComparedProgram {
                 ? Optional.empty()
                 : lasted(
                         history.of("probe").stream()
-                                .filter(probe -> probe.refusedWith(LOCKED)
+                                .filter(probe -> probe.refused(RefusalCode.LOCK_TIMEOUT)
                                         && probe.doneNanos() > deaths.getFirst().sentNanos())
                                 .toList(),
                         history.acknowledged("probe"));
@@ -178,7 +177,8 @@ record TwoServerTransfers() implements ComparedProgram {
                 history.acknowledged("sum").stream()
                         .filter(TwoServerTransfers::balanced)
                         .toList());
-        boolean staysBlocked = history.of("final-probe").stream().anyMatch(probe -> probe.refusedWith(LOCKED));
+        boolean staysBlocked =
+                history.of("final-probe").stream().anyMatch(probe -> probe.refused(RefusalCode.LOCK_TIMEOUT));
         boolean staysWrong = !sum.get().equals("0");
         deaths.stream().findFirst().ifPresent(dead -> show(history, result, dead, probes, wrong));
         String summary = "%s and the sum %s"
@@ -250,7 +250,9 @@ record TwoServerTransfers() implements ComparedProgram {
                         probe,
                         "writer",
                         "updates the credited row: "
-                                + (probe.refusedWith(LOCKED) ? "blocked until its lock_timeout" : "not blocked")));
+                                + (probe.refused(RefusalCode.LOCK_TIMEOUT)
+                                        ? "blocked until its lock_timeout"
+                                        : "not blocked")));
         wrong.stream()
                 .findFirst()
                 .ifPresent(sum -> result.show(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import muster.catalog.shape.Field;
 import muster.catalog.shape.FieldValues;
-import muster.engine.workload.ClientProgram;
+import muster.engine.workload.Workload;
 
 /**
  * How a drill file names a workload with a client program. Each has the fields {@code clients}, {@code rate} and {@code deadline} too.
@@ -16,8 +16,4 @@ import muster.engine.workload.ClientProgram;
  * @param program creates the program from the values of those fields
  */
 public record WorkloadDefinition(
-        String kind,
-        String doc,
-        int mostClients,
-        List<Field<?>> fields,
-        Function<FieldValues, ClientProgram> program) {}
+        String kind, String doc, int mostClients, List<Field<?>> fields, Function<FieldValues, Workload> program) {}

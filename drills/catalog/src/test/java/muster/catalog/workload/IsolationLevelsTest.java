@@ -4,12 +4,14 @@ import static muster.catalog.workload.VariantCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;
 
 class IsolationLevelsTest {
-    private static final Outcome ABORTED = new Outcome.Refused("could not serialize access (SQLSTATE 40001)");
+    private static final Outcome ABORTED =
+            new Outcome.Refused(RefusalCode.CONFLICT, "could not serialize access (SQLSTATE 40001)");
 
     private static VariantCalls twoIncrements(Variant variant, long secondBegins, Outcome second, long sum) {
         VariantCalls calls = new VariantCalls(new IsolationLevels(), variant);

@@ -4,13 +4,14 @@ import static muster.catalog.workload.VariantCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;
 
 class LeaseLockTest {
-    private static final Outcome REJECTED =
-            new Outcome.Refused("comparison failed: lock does not have the create revision 5");
+    private static final Outcome REJECTED = new Outcome.Refused(
+            RefusalCode.PRECONDITION_FAILED, "comparison failed: lock does not have the create revision 5");
 
     /** Client 0 reads 0 and is paused; client 1 adds two; client 0 then writes 1. */
     private static VariantCalls pausedHolder(Variant variant, Outcome lateWrite) {

@@ -11,6 +11,7 @@ import muster.engine.history.Interval;
 import muster.engine.history.LogPosition;
 import muster.engine.history.NodeEvent;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +68,7 @@ class NodeWorkloadsTest {
     @Test
     void missingKey_afterAnAcknowledgedWrite_isBroken() {
         call("m1", "write", "1 1", ok(null));
-        call("m2", "read", "1", new Outcome.Refused("error 20: no such key"));
+        call("m2", "read", "1", new Outcome.Refused(RefusalCode.NOT_FOUND, "error 20: no such key"));
 
         assertThat(judge(new NodeRegisters(1, Duration.ofSeconds(15)))).isInstanceOf(Verdict.Broken.class);
     }

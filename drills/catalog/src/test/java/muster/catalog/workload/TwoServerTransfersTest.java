@@ -4,13 +4,14 @@ import static muster.catalog.workload.VariantCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;
 
 class TwoServerTransfersTest {
     private static final Outcome BLOCKED =
-            new Outcome.Refused("canceling statement due to lock timeout (SQLSTATE 55P03)");
+            new Outcome.Refused(RefusalCode.LOCK_TIMEOUT, "canceling statement due to lock timeout (SQLSTATE 55P03)");
 
     private static VariantCalls death(Variant variant, Outcome probe, long sumMeanwhile, long finalSum) {
         VariantCalls calls = new VariantCalls(new TwoServerTransfers(), variant);

@@ -8,7 +8,7 @@ import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
 import muster.engine.workload.VariantResult;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class VariantCalls {
     static final Outcome TIMED_OUT = new Outcome.Unknown("no answer");
 
-    private final ComparedProgram program;
+    private final ComparedWorkload program;
     private Variant variant;
     private final EvidenceBuilder evidence = EvidenceBuilder.members(3)
             .event(1_000, new Event.StepStarted("2", Event.StepStarted.PROVOKE, "1 s"))
@@ -26,7 +26,7 @@ final class VariantCalls {
             .ended(60_000);
     private long next;
 
-    VariantCalls(ComparedProgram program, Variant variant) {
+    VariantCalls(ComparedWorkload program, Variant variant) {
         this.program = program;
         this.variant = variant;
     }

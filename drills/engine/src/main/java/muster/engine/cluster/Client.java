@@ -1,5 +1,6 @@
 package muster.engine.cluster;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import muster.engine.history.Outcome;
 
@@ -10,12 +11,14 @@ import muster.engine.history.Outcome;
 public interface Client extends AutoCloseable {
 
     /**
-     * Sends a call and returns at once.
+     * Sends a call. Reads and writes may overlap, and it returns at once for them. Functions of one client come one after the other, and it
+     * may wait for their outcome until the deadline.
      *
-     * @return completes with the outcome, never exceptionally. It may complete long after the workload's deadline, so the caller must apply
+     * @param deadline when its caller stops waiting. The call is not cancelled then, so the store may still apply it
+     * @return completes with the outcome, never exceptionally. It may complete long after the deadline, so the caller must apply
      *     its own timeout. The store completes it as soon as a response is no longer possible
      */
-    CompletableFuture<Outcome> send(Call call);
+    CompletableFuture<Outcome> send(Call call, Duration deadline);
 
     /** Closes the connection. Calls in flight complete as unknown. */
     @Override

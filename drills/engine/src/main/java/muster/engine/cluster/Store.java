@@ -30,28 +30,17 @@ public interface Store extends AutoCloseable {
     /** Describes for the report how its probes connect: timeouts and back-off, one per line. */
     List<String> instrument();
 
-    /** The same for a run whose calls go through {@link #session}. */
-    default List<String> sessionInstrument() {
+    /** The same for a run whose calls are functions. */
+    default List<String> functionInstrument() {
         return instrument();
     }
 
     /**
      * Opens a client of one member. Does not wait for the connection.
      *
-     * @param run the run that the client's calls belong to
+     * @param run a prepared run; {@link #remove} deletes what its calls write
      */
     Client open(String run, Member member);
-
-    /**
-     * Opens a session of a client program at one member. Does not wait for the connection. {@link #remove} deletes what it writes.
-     *
-     * @param run a prepared run
-     * @param scope a name of lowercase letters, digits and hyphens. Sessions of different scopes share no keys or tables
-     * @throws UnsupportedOperationException if no workload has a binding for this store
-     */
-    default StoreSession session(String run, String scope, Member member) {
-        throw new UnsupportedOperationException("%s runs no client programs".formatted(name()));
-    }
 
     /**
      * Asks one member for its status, over a separate connection that is reused by later calls.

@@ -1,5 +1,6 @@
 package muster.engine.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.stream.Stream;
 import muster.engine.check.Check;
 import muster.engine.history.StoreKind;
 import muster.engine.json.DeprecatedField;
-import muster.engine.workload.ClientProgram;
+import muster.engine.workload.Workload;
 
 /**
  * A drill: a hypothesis, the experiment that tests it, and the expected results.
@@ -17,7 +18,7 @@ import muster.engine.workload.ClientProgram;
  * @param believes the hypothesis that the drill tests
  * @param teaches keywords for searches
  * @param store the name of the target store, such as {@code etcd}
- * @param workload the load that runs during the drill
+ * @param load the workload that runs during the drill, with its rate
  * @param timeline the steps, in order; only an {@link Step.Inject} injects faults
  * @param expect the checks that evaluate the run
  * @param runbook what an operator does when the same failure happens in production
@@ -30,7 +31,7 @@ public record Drill(
         String believes,
         List<String> teaches,
         String store,
-        Workload workload,
+        @JsonProperty("workload") LoadSettings load,
         List<Step> timeline,
         List<Check> expect,
         Runbook runbook,
@@ -51,7 +52,7 @@ public record Drill(
             String believes,
             List<String> teaches,
             String store,
-            Workload workload,
+            LoadSettings load,
             List<Step> timeline,
             List<Check> expect,
             Runbook runbook) {
@@ -61,7 +62,7 @@ public record Drill(
                 believes,
                 teaches,
                 store,
-                workload,
+                load,
                 timeline,
                 expect,
                 runbook,
@@ -98,19 +99,23 @@ public record Drill(
         return Step.flatten(timeline).filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** Returns the client program of the workload; empty for a load of reads and writes. */
-    public Optional<ClientProgram> program() {
-        return Optional.ofNullable(workload.program());
+    public Workload workload() {
+        return load.workload();
+    }
+
+    /** Returns the workload if its calls are functions; empty for a load of reads and writes. */
+    public Optional<Workload> program() {
+        return Optional.of(workload()).filter(workload -> !workload.bindings().isEmpty());
     }
 
     /** False if the workload makes no calls. */
     public boolean hasClients() {
-        return program().map(ClientProgram::hasClients).orElse(true);
+        return workload().hasClients();
     }
 
-    /** Returns the checks of the workload's client program, followed by those that the drill expects. */
+    /** Returns the checks of the workload, followed by those that the drill expects. */
     public List<Check> checks() {
-        return Stream.<Check>concat(program().stream().flatMap(program -> program.checks().stream()), expect.stream())
+        return Stream.<Check>concat(workload().checks().stream(), expect.stream())
                 .toList();
     }
 

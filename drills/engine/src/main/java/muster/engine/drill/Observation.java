@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import muster.engine.workload.CallMix;
+import muster.engine.workload.InsertWorkload;
 
 /**
  * Runs that have no drill file. Their names are reserved. Most inject no fault; the report then infers from the observations what failed.
@@ -95,11 +97,17 @@ public enum Observation {
                 DrillDecision.acceptance(name).measuredBy(id));
     }
 
-    private Workload workload() {
+    private LoadSettings workload() {
         return switch (this) {
-            case OBSERVE, EXAM, PRACTICE -> new Workload(clients, callsPerSecond, 16, 50, 0, Workload.DEADLINE_LIMIT);
+            case OBSERVE, EXAM, PRACTICE ->
+                new LoadSettings(clients, callsPerSecond, 16, 50, 0, LoadSettings.DEADLINE_LIMIT);
             case THROUGHPUT ->
-                new Workload(Workload.Kind.INSERT, clients, callsPerSecond, 16, 0, 0, 0, Workload.DEADLINE_LIMIT, true);
+                new LoadSettings(
+                        new InsertWorkload(new CallMix(16, 0, 0, 0)),
+                        clients,
+                        callsPerSecond,
+                        LoadSettings.DEADLINE_LIMIT,
+                        true);
         };
     }
 }

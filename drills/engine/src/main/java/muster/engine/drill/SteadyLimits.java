@@ -8,6 +8,7 @@ import muster.engine.check.LocalReadGap;
 import muster.engine.check.WriteGap;
 import muster.engine.check.WriteLatency;
 import muster.engine.history.Prediction;
+import muster.engine.workload.CallMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,12 +48,19 @@ public record SteadyLimits(
     }
 
     /** Returns a lower rate at which these limits can still be checked; empty if there is none. */
-    public OptionalInt lowerRate(Workload workload, int members) {
+    public OptionalInt lowerRate(LoadSettings workload, int members) {
         long rate = Math.max(
                 Math.max(workload.clients(), workload.ratePerSecond() / LOWER_BY),
                 Math.max(
-                        needed(writeGap, workload.writesPercent() + workload.swapsPercent()),
-                        needed(localReadGap, workload.localReadsPercent()) * members));
+                        needed(
+                                writeGap,
+                                workload.mix().map(CallMix::updatesPercent).orElse(0)),
+                        needed(
+                                        localReadGap,
+                                        workload.mix()
+                                                .map(CallMix::localReadsPercent)
+                                                .orElse(0))
+                                * members));
         return rate < workload.ratePerSecond() ? OptionalInt.of((int) rate) : OptionalInt.empty();
     }
 

@@ -91,8 +91,12 @@ public record Evidence(
     public Evidence sinceInjection() {
         long from = faultWindow().map(Interval::fromNanos).orElse(Long.MIN_VALUE);
         OperationList all = calls();
-        OperationList later = all.where(index -> all.sentNanos(index) >= from);
-        return new Evidence(facts, journal, later, found, statusSamples, doubts, secondary, nodeEvents);
+        return withCalls(all.where(index -> all.sentNanos(index) >= from));
+    }
+
+    /** Returns a copy with other calls. */
+    public Evidence withCalls(List<Operation> calls) {
+        return new Evidence(facts, journal, calls, found, statusSamples, doubts, secondary, nodeEvents);
     }
 
     /** Returns a copy with another prediction. */

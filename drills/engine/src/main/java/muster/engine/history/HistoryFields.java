@@ -36,6 +36,7 @@ final class HistoryFields {
         EPOCH,
         POSITION,
         COPIES,
+        CODE,
         WHY;
 
         private final byte[] name = name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);

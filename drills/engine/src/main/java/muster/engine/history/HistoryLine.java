@@ -68,6 +68,7 @@ final class HistoryLine {
             }
             case Outcome.Refused refused -> {
                 raw(",\"outcome\":\"refused\"");
+                field(",\"code\":", refused.code().id());
                 field(",\"why\":", refused.why());
             }
             case Outcome.Unknown unknown -> {

@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Objects;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 
@@ -130,8 +131,7 @@ final class HistoryReader {
         if (fields.has(HistoryFields.FieldName.PARENT)) {
             table.parent(row, fields.number(HistoryFields.FieldName.PARENT));
         }
-        table.done(row, Long.MAX_VALUE)
-                .failed(row, OutcomeColumn.OutcomeKind.UNKNOWN, texts.code("its end was never recorded"));
+        table.done(row, Long.MAX_VALUE).unknown(row, texts.code("its end was never recorded"));
     }
 
     private void ended(OutcomeColumn outcomes, int row) {
@@ -142,10 +142,16 @@ final class HistoryReader {
                 acknowledged(outcomes, row, OutcomeColumn.OutcomeKind.ACKNOWLEDGED_LOCALLY);
                 outcomes.warned(row, fields.text(HistoryFields.FieldName.WHY));
             }
-            case "refused" ->
-                outcomes.failed(row, OutcomeColumn.OutcomeKind.REFUSED, fields.text(HistoryFields.FieldName.WHY));
-            case "unknown" ->
-                outcomes.failed(row, OutcomeColumn.OutcomeKind.UNKNOWN, fields.text(HistoryFields.FieldName.WHY));
+            case "refused" -> {
+                int why = fields.text(HistoryFields.FieldName.WHY);
+                outcomes.refused(
+                        row,
+                        fields.has(HistoryFields.FieldName.CODE)
+                                ? RefusalCode.of(fields.name(HistoryFields.FieldName.CODE))
+                                : RefusalCode.ofEarlierText(Objects.requireNonNull(texts.text(why))),
+                        why);
+            }
+            case "unknown" -> outcomes.unknown(row, fields.text(HistoryFields.FieldName.WHY));
             default -> throw new IllegalArgumentException("unknown outcome: " + outcome);
         }
     }

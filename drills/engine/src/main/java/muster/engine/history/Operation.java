@@ -136,11 +136,11 @@ public record Operation(
         return kind.mutates();
     }
 
-    /** True if its client got no acknowledgement. A refusal because another client was faster is no failure. */
+    /** True if its client got no acknowledgement. A refusal because another client was faster is no failure, nor one of a function. */
     public boolean failed() {
         return switch (outcome) {
             case Outcome.Acked _, Outcome.AckedLocally _ -> false;
-            case Outcome.Refused _ -> kind != Kind.COMPARE_AND_SET && kind != Kind.TRANSFER && kind != Kind.FUNCTION;
+            case Outcome.Refused _ -> function == null && kind != Kind.COMPARE_AND_SET && kind != Kind.TRANSFER;
             case Outcome.Unknown _ -> true;
         };
     }
@@ -175,9 +175,20 @@ public record Operation(
         };
     }
 
-    /** True if the store refused the call with an error that contains a text, such as an SQLSTATE. */
-    public boolean refusedWith(String text) {
-        return outcome instanceof Outcome.Refused(String why) && why.contains(text);
+    /** True if the store refused the call for this reason. */
+    public boolean refused(RefusalCode code) {
+        return outcome instanceof Outcome.Refused refused && refused.code() == code;
+    }
+
+    /**
+     * Returns a function's call as a read or a write, for the checks of those. It keeps its function's name.
+     *
+     * @param result the outcome; a write's has its argument as its value
+     */
+    public Operation as(Kind other, String register, @Nullable String value, @Nullable String wanted, Outcome result) {
+        return new Operation(
+                id, client, process, other, register, value, wanted, endpoint, dueNanos, sentNanos, doneNanos, result,
+                null, function, parent);
     }
 
     /** Returns the name of the function, or of the kind, such as {@code compare-and-set}. */

@@ -39,13 +39,24 @@ public sealed interface Outcome {
     /**
      * The call was certainly not applied.
      *
-     * @param why the error on one line
+     * @param code the reason, as far as a workload or a check can act on it
+     * @param why the error on one line, for people
      */
-    record Refused(String why) implements Outcome {
+    record Refused(RefusalCode code, String why) implements Outcome {
 
         /** Joins the lines of the error. */
         public Refused {
             why = ForeignText.line(why);
+        }
+
+        /** Creates a refusal for which no code fits. */
+        public Refused(String why) {
+            this(RefusalCode.OTHER, why);
+        }
+
+        /** Creates the refusal of a call that never left its client. */
+        public static Refused notSent(String why) {
+            return new Refused(RefusalCode.NOT_SENT, "not sent: " + why);
         }
     }
 

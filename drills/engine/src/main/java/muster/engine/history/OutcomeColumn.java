@@ -10,7 +10,7 @@ import java.util.Objects;
 final class OutcomeColumn {
 
     /** The fields that many outcomes have in common: their kind, the member that answered, and its term or timeline. */
-    private record OutcomeHeader(OutcomeKind ending, String member, long epoch) {}
+    private record OutcomeHeader(OutcomeKind ending, String member, long epoch, RefusalCode code) {}
 
     /** The kinds of {@link Outcome}. */
     enum OutcomeKind {
@@ -40,7 +40,7 @@ final class OutcomeColumn {
     private final IntColumn text = new IntColumn();
     private final IntColumn warning = new IntColumn();
     private final LongColumn position = new LongColumn();
-    private OutcomeHeader latest = new OutcomeHeader(OutcomeKind.UNKNOWN, "", 0);
+    private OutcomeHeader latest = new OutcomeHeader(OutcomeKind.UNKNOWN, "", 0, RefusalCode.OTHER);
     private int latestCode = -1;
 
     OutcomeColumn(TextDictionary texts) {
@@ -67,8 +67,8 @@ final class OutcomeColumn {
                         stamp.position());
                 warning.set(row, texts.code(why));
             }
-            case Outcome.Refused(String why) -> failed(row, OutcomeKind.REFUSED, texts.code(why));
-            case Outcome.Unknown(String why) -> failed(row, OutcomeKind.UNKNOWN, texts.code(why));
+            case Outcome.Refused(RefusalCode code, String why) -> refused(row, code, texts.code(why));
+            case Outcome.Unknown(String why) -> unknown(row, texts.code(why));
         }
     }
 
@@ -76,7 +76,7 @@ final class OutcomeColumn {
      * @param value the code of the value's text
      */
     void acknowledged(int row, OutcomeKind ending, int value, String member, long epoch, long at) {
-        head.set(row, head(ending, member, epoch));
+        head.set(row, head(ending, member, epoch, RefusalCode.OTHER));
         text.set(row, value);
         position.set(row, at);
     }
@@ -84,8 +84,13 @@ final class OutcomeColumn {
     /**
      * @param why the code of the error's text
      */
-    void failed(int row, OutcomeKind ending, int why) {
-        head.set(row, head(ending, "", 0));
+    void unknown(int row, int why) {
+        head.set(row, head(OutcomeKind.UNKNOWN, "", 0, RefusalCode.OTHER));
+        text.set(row, why);
+    }
+
+    void refused(int row, RefusalCode code, int why) {
+        head.set(row, head(OutcomeKind.REFUSED, "", 0, code));
         text.set(row, why);
     }
 
@@ -96,11 +101,15 @@ final class OutcomeColumn {
         warning.set(row, why);
     }
 
-    private int head(OutcomeKind ending, String member, long epoch) {
-        if (latestCode >= 0 && latest.ending == ending && latest.epoch == epoch && latest.member.equals(member)) {
+    private int head(OutcomeKind ending, String member, long epoch, RefusalCode code) {
+        if (latestCode >= 0
+                && latest.ending == ending
+                && latest.epoch == epoch
+                && latest.code == code
+                && latest.member.equals(member)) {
             return latestCode;
         }
-        latest = new OutcomeHeader(ending, member, epoch);
+        latest = new OutcomeHeader(ending, member, epoch, code);
         latestCode = codes.computeIfAbsent(latest, fresh -> {
             heads.add(fresh);
             return heads.size() - 1;
@@ -139,7 +148,7 @@ final class OutcomeColumn {
             case ACKNOWLEDGED_LOCALLY ->
                 new Outcome.AckedLocally(
                         texts.text(code), stamp(common, row), Objects.requireNonNull(texts.text(warning.get(row))));
-            case REFUSED -> new Outcome.Refused(Objects.requireNonNull(texts.text(code)));
+            case REFUSED -> new Outcome.Refused(common.code(), Objects.requireNonNull(texts.text(code)));
             case UNKNOWN -> new Outcome.Unknown(Objects.requireNonNull(texts.text(code)));
         };
     }

@@ -3,7 +3,7 @@ package muster.engine.report;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import muster.engine.check.Quantities;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Evidence;
 import muster.engine.history.OperationList;
 
@@ -18,7 +18,7 @@ import muster.engine.history.OperationList;
 public record MeasuredThroughput(int clients, long writes, long nanos) {
 
     /** Returns the throughput; empty for a load with a fixed rate, or if no write ended. */
-    static Optional<MeasuredThroughput> of(Workload workload, Evidence evidence) {
+    static Optional<MeasuredThroughput> of(LoadSettings workload, Evidence evidence) {
         if (!workload.closedLoop()) {
             return Optional.empty();
         }

@@ -26,10 +26,10 @@ import muster.engine.history.Evidence;
 import muster.engine.history.Interval;
 import muster.engine.history.OperationList;
 import muster.engine.history.StatusSample;
-import muster.engine.workload.ClientProgram;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantComparison;
+import muster.engine.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
 /** Analyzes the evidence of a run. This is a pure function: the same evidence always gives the same report, on any machine. */
@@ -49,8 +49,14 @@ public final class Reporter {
      *     not be written any more, or if Muster was killed and a later process recovered the faults
      */
     public static Report report(Drill drill, Evidence evidence, Set<Integer> closedFaults) {
-        List<Findings.CheckResult> verdicts =
-                checks(drill).stream().map(check -> judged(check, evidence)).toList();
+        Evidence readsAndWrites = drill.program().isEmpty() || drill.expect().isEmpty()
+                ? evidence
+                : evidence.withCalls(evidence.ops().stream()
+                        .map(drill.workload()::asReadOrWrite)
+                        .toList());
+        List<Findings.CheckResult> verdicts = checks(drill).stream()
+                .map(check -> judged(check, drill.expect().contains(check) ? readsAndWrites : evidence))
+                .toList();
         Optional<Interval> fault = evidence.disturbance()
                 .or(() -> InferredFault.of(evidence)
                         .filter(_ -> drill.program().isEmpty())
@@ -58,13 +64,13 @@ public final class Reporter {
         WriteAccounting accounting = WriteAccounting.of(evidence);
         Outage outage = Outage.of(evidence);
         List<String> unrecovered = UnrecoveredFaults.remedies(evidence, closedFaults);
-        Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.workload(), evidence);
+        Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.load(), evidence);
         String headline = drill.program()
                 .map(program -> Headline.ofProgram(
                         evidence, verdicts, attempt(() -> program.headline(evidence), _ -> Optional.empty())))
                 .orElseGet(() -> Headline.of(evidence, verdicts, outage, accounting));
         // If this fails, the verdicts of the same comparison say why.
-        Optional<VariantComparison> variants = drill.workload().program() instanceof ComparedProgram compared
+        Optional<VariantComparison> variants = drill.workload() instanceof ComparedWorkload compared
                 ? attempt(() -> Optional.of(VariantComparison.of(compared, evidence)), _ -> Optional.empty())
                 : Optional.empty();
         boolean failover = drill.program().isEmpty()
@@ -93,7 +99,7 @@ public final class Reporter {
                 MergedTimeline.of(evidence, fault.map(Interval::fromNanos).orElse(0L)),
                 unrecovered,
                 evidence.doubts(),
-                drill.program().map(ClientProgram::kind).orElse(null),
+                drill.program().map(Workload::kind).orElse(null),
                 variants.orElse(null));
         return new Report(drill, evidence, findings);
     }
@@ -104,8 +110,7 @@ public final class Reporter {
         List<Step> steps = Step.flatten(drill.timeline()).toList();
         add(checks, new FaultEffective(), steps.stream().anyMatch(Step.Inject.class::isInstance));
         add(checks, new RedundancyReturns(), steps.stream().anyMatch(Step.AwaitRedundancy.class::isInstance));
-        Set<String> mistakes = drill.program().stream()
-                .flatMap(program -> program.variants().stream())
+        Set<String> mistakes = drill.workload().variants().stream()
                 .filter(Variant::wrong)
                 .map(Variant::name)
                 .collect(Collectors.toSet());

@@ -1,15 +1,23 @@
 package muster.engine.run;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import muster.engine.cluster.Call;
+import muster.engine.cluster.Client;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -17,30 +25,48 @@ import muster.engine.workload.OpenOperation;
 import muster.engine.workload.Variant;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers the operations of a client program, and writes both their ends to the history. Thread-safe. */
+/** Numbers the calls and processes of a run, and writes both ends of each call and its late response to the history. Thread-safe. */
 final class CallRecorder {
 
-    /** Who makes an operation, where it goes, and what it is a part of. */
+    /**
+     * Who makes an operation, where it goes, and what it is a part of.
+     *
+     * @param dueNanos when a schedule planned it; null if it is due when it is sent
+     */
     record Origin(
             Variant variant,
             int client,
             String endpoint,
-            @Nullable Long parent) {
+            @Nullable Long parent,
+            @Nullable Long dueNanos) {
+        Origin(Variant variant, int client, String endpoint) {
+            this(variant, client, endpoint, null, null);
+        }
+
         Origin under(long operation) {
-            return new Origin(variant, client, endpoint, operation);
+            return new Origin(variant, client, endpoint, operation, dueNanos);
+        }
+
+        Origin due(long nanos) {
+            return new Origin(variant, client, endpoint, parent, nanos);
         }
     }
+
+    private record ClientId(String variant, int client) {}
 
     private final HistoryLog history;
     private final RunClock clock;
     private final LiveStats liveStats;
+    private final Consumer<Throwable> failure;
     private final AtomicLong nextOp = new AtomicLong();
     private final AtomicLong nextProcess = new AtomicLong();
 
     /** The process numbers of each client that have no operation in progress, and never had an unknown outcome. */
-    private final Map<String, Queue<Long>> idleProcesses = new ConcurrentHashMap<>();
+    private final Map<ClientId, Queue<Long>> idleProcesses = new ConcurrentHashMap<>();
 
-    CallRecorder(HistoryLog history, RunClock clock, LiveStats liveStats) {
+    /** @param failure receives the error if a late response cannot be written */
+    CallRecorder(HistoryLog history, RunClock clock, LiveStats liveStats, Consumer<Throwable> failure) {
+        this.failure = failure;
         this.history = history;
         this.clock = clock;
         this.liveStats = liveStats;
@@ -50,20 +76,66 @@ final class CallRecorder {
         return Arrays.stream(values).map(String::valueOf).toList();
     }
 
-    /** @throws UncheckedIOException if the history cannot be written; the operation must not happen then */
-    Operation begin(Origin origin, String function, List<String> values) {
-        Long idle = idle(origin.variant().name(), origin.client()).poll();
+    long nextId() {
+        return nextOp.getAndIncrement();
+    }
+
+    /**
+     * Sends a call, and waits for its outcome until the deadline.
+     *
+     * @param function the function's name, with its values; null for a read or a write
+     * @throws UncheckedIOException if the history cannot be written; the call is not sent then
+     */
+    Operation perform(
+            Origin origin,
+            Client client,
+            Call call,
+            @Nullable String function,
+            List<String> values,
+            Duration deadline) {
+        Operation sent = begin(origin, call, function, values);
+        CompletableFuture<Outcome> answer = client.send(call, deadline);
+        Operation ended = end(origin, sent, await(answer, deadline));
+        if (ended.outcome() instanceof Outcome.Unknown) {
+            var _ = answer.thenAccept(late -> recordLateResponse(call.op(), late));
+        }
+        return ended;
+    }
+
+    OpenOperation open(Origin origin, String function, Object... values) {
+        Call call = new Call(nextId(), Operation.Kind.FUNCTION, origin.variant().name(), null, null);
+        Operation begun = begin(origin, call, function, texts(values));
+        return new OpenOperation() {
+            @Override
+            public long id() {
+                return begun.id();
+            }
+
+            @Override
+            public OpenOperation begin(String part, Object... partValues) {
+                return open(origin.under(begun.id()), part, partValues);
+            }
+
+            @Override
+            public void end(Outcome outcome) {
+                var _ = CallRecorder.this.end(origin, begun, outcome);
+            }
+        };
+    }
+
+    private Operation begin(Origin origin, Call call, @Nullable String function, List<String> values) {
+        Long idle = idle(origin).poll();
         long now = clock.getAsLong();
         Operation op = new Operation(
-                nextOp.getAndIncrement(),
+                call.op(),
                 origin.client(),
                 idle == null ? nextProcess.getAndIncrement() : idle,
-                Operation.Kind.FUNCTION,
-                origin.variant().name(),
-                values.isEmpty() ? null : String.join(" ", values),
-                null,
+                call.kind(),
+                call.key(),
+                values.isEmpty() ? call.argument() : String.join(" ", values),
+                call.expected(),
                 origin.endpoint(),
-                now,
+                Objects.requireNonNullElse(origin.dueNanos(), now),
                 now,
                 Long.MAX_VALUE,
                 new Outcome.Unknown("under way"),
@@ -78,8 +150,7 @@ final class CallRecorder {
         return op;
     }
 
-    @CanIgnoreReturnValue
-    Operation end(Operation begun, Outcome outcome) {
+    private Operation end(Origin origin, Operation begun, Outcome outcome) {
         Operation op = begun.ended(clock.getAsLong(), outcome);
         try {
             history.done(op);
@@ -88,32 +159,37 @@ final class CallRecorder {
         }
         liveStats.ended(op);
         if (!(outcome instanceof Outcome.Unknown)) {
-            idle(op.key(), op.client()).add(op.process());
+            idle(origin).add(op.process());
         }
         return op;
     }
 
-    OpenOperation open(Origin origin, String function, Object... values) {
-        Operation begun = begin(origin, function, texts(values));
-        return new OpenOperation() {
-            @Override
-            public long id() {
-                return begun.id();
-            }
-
-            @Override
-            public OpenOperation begin(String part, Object... partValues) {
-                return open(origin.under(begun.id()), part, partValues);
-            }
-
-            @Override
-            public void end(Outcome outcome) {
-                CallRecorder.this.end(begun, outcome);
-            }
-        };
+    private static Outcome await(CompletableFuture<Outcome> answer, Duration deadline) {
+        try {
+            return answer.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            return new Outcome.Unknown("no answer within %d ms".formatted(deadline.toMillis()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Outcome.Unknown("its client was stopped");
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a client's answer must not fail", e.getCause());
+        }
     }
 
-    private Queue<Long> idle(String variant, int client) {
-        return idleProcesses.computeIfAbsent(variant + "/" + client, _ -> new ConcurrentLinkedQueue<>());
+    private void recordLateResponse(long id, Outcome late) {
+        if (late instanceof Outcome.Unknown) {
+            return;
+        }
+        try {
+            history.late(id, new Operation.Late(clock.getAsLong(), late));
+        } catch (IOException e) {
+            failure.accept(new UncheckedIOException(e));
+        }
+    }
+
+    private Queue<Long> idle(Origin origin) {
+        return idleProcesses.computeIfAbsent(
+                new ClientId(origin.variant().name(), origin.client()), _ -> new ConcurrentLinkedQueue<>());
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import muster.engine.workload.Caller;
 
 /**
  * Sends calls through every client before the load starts, so that the steps of a drill measure the cluster, and not how Muster loads its
@@ -26,8 +27,6 @@ final class ClientWarmUp {
 
     /** If calls still fail then, the cluster does not serve, and the first step reports that. */
     static final Duration LIMIT = Duration.ofSeconds(10);
-
-    static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(50);
 
     private final LongSupplier clock;
     private final BooleanSupplier stopped;
@@ -73,7 +72,7 @@ final class ClientWarmUp {
                 succeeded++;
             } else {
                 succeeded = 0;
-                LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+                LockSupport.parkNanos(Caller.PAUSE_AFTER_FAILURE.toNanos());
             }
         }
     }

@@ -10,7 +10,6 @@ import muster.engine.history.Event;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.StatusSample;
 import muster.engine.history.StoreKind;
-import muster.engine.workload.ClientProgram;
 
 /**
  * Decides what the steps of a drill wait for if the members are the user's own program. Such a cluster need not be healthy: what it fails
@@ -28,7 +27,7 @@ final class ProgramWatch {
 
     ProgramWatch(ProgramStore store, Drill drill) {
         this.store = store;
-        this.needsLeader = drill.program().filter(ClientProgram::needsLeader).isPresent();
+        this.needsLeader = drill.workload().needsLeader();
         this.needsMessages = !drill.hasClients();
     }
 

@@ -2,20 +2,58 @@ package muster.engine.run;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import muster.engine.cluster.Call;
+import muster.engine.cluster.Client;
 import muster.engine.cluster.Request;
-import muster.engine.cluster.StoreSession;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.OpenOperation;
+import org.jspecify.annotations.Nullable;
 
-/** Sends the calls of a client program through its binding and a session, and records them. */
+/** Sends the calls of one client, and records them. The workload's binding turns its functions into requests. */
 record RecordedCaller(
-        CallRecorder recorder, CallRecorder.Origin origin, StoreSession session, Binding binding, Duration deadline)
+        CallRecorder recorder,
+        CallRecorder.Origin origin,
+        Connection connection,
+        Supplier<Binding> binding,
+        Duration deadline)
         implements Caller {
+
+    /** A client that is opened again after it was closed. Thread-safe. */
+    static final class Connection {
+        private final Supplier<Client> opener;
+        private @Nullable Client client;
+
+        Connection(Supplier<Client> opener) {
+            this.opener = opener;
+            this.client = opener.get();
+        }
+
+        private synchronized Client client() {
+            if (client == null) {
+                client = opener.get();
+            }
+            return client;
+        }
+
+        synchronized void close() {
+            if (client != null) {
+                client.close();
+                client = null;
+            }
+        }
+    }
+
+    @Override
+    public Operation send(Call call) {
+        return recorder.perform(origin, connection.client(), call, null, List.of(), deadline);
+    }
 
     @Override
     public Operation call(String function, Object... values) throws InterruptedException {
@@ -23,9 +61,15 @@ record RecordedCaller(
             throw new InterruptedException();
         }
         List<String> texts = CallRecorder.texts(values);
-        Request request = binding.request(origin.variant(), function, texts);
-        Operation begun = recorder.begin(origin, function, texts);
-        return recorder.end(begun, session.send(request, deadline));
+        Request request = binding.get().request(origin.variant(), function, texts);
+        Client client = connection.client();
+        return recorder.perform(
+                origin,
+                client,
+                Call.of(recorder.nextId(), origin.variant().name(), request),
+                function,
+                texts,
+                deadline);
     }
 
     @Override
@@ -33,15 +77,13 @@ record RecordedCaller(
         long until = System.nanoTime() + PATIENCE.toNanos();
         Operation op = within(PATIENCE).call(function, values);
         // A connection can fail on a busy machine. What was never sent is safe to send again.
-        while (op.outcome() instanceof Outcome.Refused(String why)
-                && why.startsWith("not sent")
-                && System.nanoTime() < until) {
-            Thread.sleep(ClientWarmUp.PAUSE_AFTER_FAILURE);
+        while (op.refused(RefusalCode.NOT_SENT) && System.nanoTime() < until) {
+            Thread.sleep(PAUSE_AFTER_FAILURE);
             op = within(PATIENCE).call(function, values);
         }
         return switch (op.outcome()) {
             case Outcome.Acked _, Outcome.AckedLocally _ -> op.result().orElse("");
-            case Outcome.Refused(String why) -> throw failure(function, why);
+            case Outcome.Refused(RefusalCode _, String why) -> throw failure(function, why);
             case Outcome.Unknown(String why) -> throw failure(function, why);
         };
     }
@@ -52,16 +94,21 @@ record RecordedCaller(
 
     @Override
     public Caller under(OpenOperation parent) {
-        return new RecordedCaller(recorder, origin.under(parent.id()), session, binding, deadline);
+        return new RecordedCaller(recorder, origin.under(parent.id()), connection, binding, deadline);
     }
 
     @Override
     public Caller within(Duration other) {
-        return new RecordedCaller(recorder, origin, session, binding, other);
+        return new RecordedCaller(recorder, origin, connection, binding, other);
+    }
+
+    @Override
+    public Caller due(long dueNanos) {
+        return new RecordedCaller(recorder, origin.due(dueNanos), connection, binding, deadline);
     }
 
     @Override
     public void close() {
-        session.close();
+        connection.close();
     }
 }

@@ -53,7 +53,7 @@ public record RunContext(Site site, Store store, List<SecondaryStore> secondaryS
                 site.timers(),
                 request.plan().prediction(),
                 request.plan().arithmetic(),
-                request.drill().program().isPresent() ? store.sessionInstrument() : store.instrument(),
+                request.drill().program().isPresent() ? store.functionInstrument() : store.instrument(),
                 site.latencyCaveat().orElse(null));
     }
 }

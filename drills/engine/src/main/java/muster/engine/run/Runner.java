@@ -35,7 +35,6 @@ import muster.engine.history.JournalEntry;
 import muster.engine.history.RunFolder;
 import muster.engine.history.StateFolder;
 import muster.engine.history.StoreKind;
-import muster.engine.workload.ClientProgram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,10 +182,7 @@ public final class Runner {
             throws InterruptedException {
         if (store instanceof ProgramStore program) {
             program.start();
-            if (request.drill()
-                    .program()
-                    .filter(ClientProgram::needsLateVoteRequests)
-                    .isPresent()) {
+            if (request.drill().workload().needsLateVoteRequests()) {
                 program.deliverLateVoteRequests();
             }
         }
@@ -262,7 +258,14 @@ public final class Runner {
                 })) {
             Steadiness steadiness =
                     new Steadiness(request, liveStats, since -> MachineLoad.measure(pauseMonitor.longestSince(since)));
-            RunningLoad load = RunningLoad.of(request.drill().workload(), store, site.members(), recording, liveStats);
+            WorkloadRunner load = new WorkloadRunner(
+                    request.drill().load(),
+                    store,
+                    recording.run(),
+                    site.members(),
+                    recording.history(),
+                    recording.clock(),
+                    liveStats);
             try (load;
                     StatusPoller poller = new StatusPoller(
                             store,

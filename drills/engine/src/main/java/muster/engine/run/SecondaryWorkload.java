@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Store;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.history.ChecksummedLog;
@@ -43,7 +43,7 @@ final class SecondaryWorkload implements AutoCloseable {
     private final HistoryLog history;
     private final ChecksummedLog views;
     private final WorkloadRecord workloadRecord;
-    private @Nullable LoadGenerator load;
+    private @Nullable WorkloadRunner load;
     private @Nullable StatusPoller poller;
     private long shed;
 
@@ -87,8 +87,9 @@ final class SecondaryWorkload implements AutoCloseable {
     /** Starts the load and the polling, and returns the name of the store with its state. */
     Map.Entry<String, LiveStats> start() {
         LiveStats liveStats = new LiveStats(secondary.members(), clock);
-        Workload workload = new Workload(secondary.members().size(), RATE, KEYS, 0, 0, DEADLINE);
-        LoadGenerator begun = new LoadGenerator(workload, store(), run, secondary.members(), history, clock, liveStats);
+        LoadSettings workload = new LoadSettings(secondary.members().size(), RATE, KEYS, 0, 0, DEADLINE);
+        WorkloadRunner begun =
+                new WorkloadRunner(workload, store(), run, secondary.members(), history, clock, liveStats);
         load = begun;
         poller = new StatusPoller(store(), secondary.members(), views, clock, liveStats, PERIOD);
         begun.start();

@@ -29,7 +29,7 @@ final class Steadiness {
         this.liveStats = liveStats;
         this.machineSince = machineSince;
         this.window = new SteadyWindow(limits, Long.MAX_VALUE);
-        liveStats.onEnded(call -> window.ended(call));
+        liveStats.onEnded(call -> window.ended(request.drill().workload().asReadOrWrite(call)));
     }
 
     /** Starts to watch; forgets the earlier calls. */

@@ -37,13 +37,11 @@ final class SteadyWindow {
         calls++;
         Silence local =
                 call.kind().local() ? localReads.computeIfAbsent(call.endpoint(), _ -> new Silence(fromNanos)) : null;
-        if (call.kind() == Operation.Kind.FUNCTION
-                ? call.failed()
-                : !call.outcome().acknowledged()) {
+        if (call.function() != null ? call.failed() : !call.outcome().acknowledged()) {
             failed++;
         } else if (local != null) {
             local.end(call.doneNanos());
-        } else if (call.mutates()) {
+        } else if (call.mutates() && call.outcome().acknowledged()) {
             writes.end(call.doneNanos());
             acknowledgedWrites++;
             slowWrites += exceeds(call.doneNanos() - call.dueNanos(), limits.medianWrite()) ? 1 : 0;

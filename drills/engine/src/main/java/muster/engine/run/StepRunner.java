@@ -47,7 +47,7 @@ final class StepRunner {
     private final InjectionContext injectionContext;
     private final LiveStats liveStats;
     private final Steadiness steadiness;
-    private final RunningLoad load;
+    private final WorkloadRunner load;
     private final BooleanSupplier warm;
     private final BooleanSupplier finished;
     private final RecordingCheck recordingCheck;
@@ -72,7 +72,7 @@ final class StepRunner {
             @Nullable ProgramWatch program,
             LiveStats liveStats,
             Steadiness steadiness,
-            RunningLoad load,
+            WorkloadRunner load,
             BooleanSupplier warm,
             BooleanSupplier finished,
             RecordingCheck recordingCheck) {
@@ -177,9 +177,8 @@ final class StepRunner {
                         .map("not steady (%s)"::formatted)
                         .orElse(null)
                 : "not steady, although no fault is active";
-        String answered = load instanceof ProgramLoad
-                ? "%d calls".formatted(called)
-                : "%d writes, %d reads".formatted(wrote, read);
+        String answered =
+                load.callsFunctions() ? "%d calls".formatted(called) : "%d writes, %d reads".formatted(wrote, read);
         String busy = calls.failed() == 0 ? null : steadiness.busyMachine(began).orElse(null);
         note(new Event.StepEnded(
                 place,

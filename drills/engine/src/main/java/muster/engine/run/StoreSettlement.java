@@ -11,6 +11,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.history.Event;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StoreKind;
+import muster.engine.workload.CallCapability;
 
 /** Ends a run's use of its store: reads back the writes if the store can, salvages what it discarded, and deletes the workload's keys. */
 record StoreSettlement(Site site, Store store, RunRecording recording) {
@@ -25,8 +26,8 @@ record StoreSettlement(Site site, Store store, RunRecording recording) {
         }
         Duration limit = least.plus(Duration.ofMillis(writes / WRITES_PER_MILLI));
         try {
-            // A client program makes its own final reads.
-            if (drill.program().isEmpty() && StoreKind.of(store.name()).has(StoreKind.Capability.READ_BACK)) {
+            if (drill.workload().capabilities().contains(CallCapability.READ_BACK)
+                    && StoreKind.of(store.name()).has(StoreKind.Capability.READ_BACK)) {
                 List<RecoveredWrite> found = store.readBack(recording.run(), limit);
                 for (RecoveredWrite write : found) {
                     recording.history().found(write);

@@ -7,7 +7,7 @@ import muster.engine.check.WorkloadCheck;
 import muster.engine.history.Evidence;
 
 /** No right variant showed the anomaly, although the fault reached it. */
-record AnomalyPrevented(ComparedProgram program) implements WorkloadCheck {
+record AnomalyPrevented(ComparedWorkload program) implements WorkloadCheck {
 
     @Override
     public String id() {

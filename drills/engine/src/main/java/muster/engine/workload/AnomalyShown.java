@@ -10,7 +10,7 @@ import muster.engine.history.Evidence;
  * Each wrong variant showed the anomalies that it names, and no other. One that is missing leaves it undecided: if a mistake did no harm in
  * one run, that run shows nothing.
  */
-record AnomalyShown(ComparedProgram program) implements WorkloadCheck {
+record AnomalyShown(ComparedWorkload program) implements WorkloadCheck {
 
     @Override
     public String id() {

@@ -28,6 +28,12 @@ public interface ProgramContext {
      */
     record Provocation(int number, Duration length) {}
 
+    /** Makes the task of one turn of {@link #atRate}. It runs on the scheduler's thread, so it must not wait. */
+    @FunctionalInterface
+    interface Arrival {
+        Task due(long turn, long dueNanos);
+    }
+
     Variant variant();
 
     /** The drill's number of clients for each variant. */
@@ -35,6 +41,9 @@ public interface ProgramContext {
 
     /** The drill's number of iterations per second, of all clients of one variant together. */
     int ratePerSecond();
+
+    /** True if each client is to send its next call as soon as the last one has ended. */
+    boolean closedLoop();
 
     /** How long a client waits for a response. */
     Duration deadline();
@@ -59,13 +68,33 @@ public interface ProgramContext {
     /** Records the start of an operation that is no request itself, but can consist of some: a transfer with its attempts, or a pause. */
     OpenOperation begin(int client, String function, Object... values);
 
+    /** Returns the id for a call of {@link Caller#send}. */
+    long nextCallId();
+
+    /**
+     * Starts to send the calls of one client back to back, until as many have succeeded in a row as it will send in its first seconds.
+     *
+     * @param call sends one call, waits for its end, and returns true if it succeeded
+     */
+    void warmUp(double callsPerSecond, BooleanSupplier call);
+
+    /** Waits for the end of each {@link #warmUp}, and then lets the steps begin. */
+    void awaitWarmUp();
+
+    /**
+     * Starts an open loop, and returns. While {@link #running}, each task starts when it is due, whatever became of the earlier ones.
+     *
+     * @param mostInFlight with this many tasks of all loops in progress, a turn is counted as shed, and never made up for
+     */
+    void atRate(int perSecond, int mostInFlight, Arrival arrival);
+
     /** Runs tasks at the same time, and waits for all. If one throws, the run fails. */
     void parallel(List<Task> tasks) throws InterruptedException;
 
     /** Starts a task without waiting for it. The run waits for its end. If it throws, the run fails. */
     void fork(Task task);
 
-    /** True until the last steady step has ended. */
+    /** True until the clients are to stop: see {@link Workload#spansAllSteps}. */
     boolean running();
 
     /** True if the members are the user's own program, and it has failed: further calls would show nothing. */

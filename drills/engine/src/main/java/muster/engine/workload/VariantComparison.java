@@ -19,7 +19,7 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
     }
 
     /** Judges every variant of a run. */
-    public static VariantComparison of(ComparedProgram program, Evidence evidence) {
+    public static VariantComparison of(ComparedWorkload program, Evidence evidence) {
         return new VariantComparison(
                 program.anomaly(),
                 program.variants().stream()

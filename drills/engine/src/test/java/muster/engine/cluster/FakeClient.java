@@ -1,8 +1,10 @@
 package muster.engine.cluster;
 
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
 
@@ -22,11 +24,20 @@ final class FakeClient implements Client {
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
+    public CompletableFuture<Outcome> send(Call call, Duration deadline) {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         if (closed) {
-            answer.complete(new Outcome.Refused("its client is closed"));
+            answer.complete(Outcome.Refused.notSent("its client is closed"));
             return answer;
+        }
+        Request request = call.request();
+        if (request != null) {
+            return CompletableFuture.completedFuture(
+                    request.text().equals("refuse")
+                            ? new Outcome.Refused("as asked")
+                            : new Outcome.Acked(
+                                    "%s %s %s".formatted(call.key(), request.text(), request.parameters()),
+                                    new LogPosition(member.name(), 1, 1)));
         }
         store.accept(run, member, call, answer);
         if (!answer.isDone()) {

@@ -160,23 +160,6 @@ public final class FakeStore implements Store {
 
     /** Answers each request with its scope, text and parameters, and refuses the text {@code refuse}. */
     @Override
-    public StoreSession session(String run, String scope, Member member) {
-        return new StoreSession() {
-            @Override
-            public Outcome send(Request request, Duration deadline) {
-                return request.text().equals("refuse")
-                        ? new Outcome.Refused("as asked")
-                        : new Outcome.Acked(
-                                "%s %s %s".formatted(scope, request.text(), request.parameters()),
-                                new LogPosition(member.name(), 1, 1));
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
-
-    @Override
     public String name() {
         return name;
     }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -31,7 +32,7 @@ final class FakeStoreTest extends StoreContract {
     }
 
     private CompletableFuture<Outcome> write(Client client, long op) {
-        return client.send(new Call(op, Operation.Kind.WRITE, "k", "v" + op, null));
+        return client.send(new Call(op, Operation.Kind.WRITE, "k", "v" + op, null), LoadSettings.DEADLINE_LIMIT);
     }
 
     @Test

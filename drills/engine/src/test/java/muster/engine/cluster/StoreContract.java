@@ -12,12 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Balances;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
+import muster.engine.history.RefusalCode;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Transfer;
 import org.jspecify.annotations.Nullable;
@@ -199,8 +201,12 @@ public abstract class StoreContract {
         try (Client client = store().open(run, members().getFirst())) {
             for (int i = 0; i < 300; i++) {
                 String transfer = new Transfer("a" + i % 3, "a" + (i + 1 + i % 2) % 3, i + 1).text();
-                transfers.add(client.send(new Call(i, Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, transfer, null)));
-                snapshots.add(client.send(new Call(1_000 + i, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null)));
+                transfers.add(client.send(
+                        new Call(i, Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, transfer, null),
+                        LoadSettings.DEADLINE_LIMIT));
+                snapshots.add(client.send(
+                        new Call(1_000 + i, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null),
+                        LoadSettings.DEADLINE_LIMIT));
                 if (i % 8 == 7) {
                     transfers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }
@@ -226,7 +232,8 @@ public abstract class StoreContract {
         List<CompletableFuture<Outcome>> answers = new ArrayList<>();
         try (Client client = store().open(run, members().getFirst())) {
             for (int i = 0; i < writes; i++) {
-                answers.add(client.send(new Call(i, Operation.Kind.WRITE, "k" + i % 7, "v" + i, null)));
+                answers.add(client.send(
+                        new Call(i, Operation.Kind.WRITE, "k" + i % 7, "v" + i, null), LoadSettings.DEADLINE_LIMIT));
                 if ((i + 1) % writesUnderWay() == 0) {
                     answers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }
@@ -258,7 +265,7 @@ public abstract class StoreContract {
         String other = run + "0";
         store().prepare(other, LIMIT);
         try (Client client = store().open(other, members().getFirst())) {
-            acked(client.send(new Call(0, Operation.Kind.WRITE, "k0", "other", null))
+            acked(client.send(new Call(0, Operation.Kind.WRITE, "k0", "other", null), LoadSettings.DEADLINE_LIMIT)
                     .get(10, TimeUnit.SECONDS));
         }
         acked(call(members().getFirst(), Operation.Kind.WRITE, "k0", "v1", null));
@@ -275,13 +282,16 @@ public abstract class StoreContract {
     void closedClient_answersWithoutHanging() throws Exception {
         Client client = store().open(run, members().getFirst());
         acked(outcome(client, Operation.Kind.WRITE, "k0", "v1", null));
-        CompletableFuture<Outcome> underWay =
-                client.send(new Call(ops.getAndIncrement(), Operation.Kind.WRITE, "k0", "v2", null));
+        CompletableFuture<Outcome> underWay = client.send(
+                new Call(ops.getAndIncrement(), Operation.Kind.WRITE, "k0", "v2", null), LoadSettings.DEADLINE_LIMIT);
         client.close();
         underWay.get(5, TimeUnit.SECONDS);
-        CompletableFuture<Outcome> after =
-                client.send(new Call(ops.getAndIncrement(), Operation.Kind.READ, "k0", null, null));
-        assertThat(after.get(5, TimeUnit.SECONDS).acknowledged()).isFalse();
+        CompletableFuture<Outcome> after = client.send(
+                new Call(ops.getAndIncrement(), Operation.Kind.READ, "k0", null, null), LoadSettings.DEADLINE_LIMIT);
+        assertThat(after.get(5, TimeUnit.SECONDS))
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.NOT_SENT));
     }
 
     @Test
@@ -326,7 +336,7 @@ public abstract class StoreContract {
     private Outcome outcome(
             Client client, Operation.Kind kind, String key, @Nullable String argument, @Nullable String expected)
             throws Exception {
-        return client.send(new Call(ops.getAndIncrement(), kind, key, argument, expected))
+        return client.send(new Call(ops.getAndIncrement(), kind, key, argument, expected), LoadSettings.DEADLINE_LIMIT)
                 .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 

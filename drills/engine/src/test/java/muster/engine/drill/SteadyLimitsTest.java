@@ -19,7 +19,7 @@ class SteadyLimitsTest {
                 "Something.",
                 List.of(),
                 "etcd",
-                new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1)),
                 List.of(),
                 List.of(new WriteGap(new DurationLimit.Predicted())),
                 new Runbook("s", "f", "d", "v"));

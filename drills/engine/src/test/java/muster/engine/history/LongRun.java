@@ -58,6 +58,7 @@ public record LongRun(int seconds, int rate) {
                         killed + 3_000,
                         new Event.RedundancyReached(
                                 new Interval((killed + 2_990) * MILLI, (killed + 3_000) * MILLI), "3 of 3 voters"))
+                .steady("4", end - 5_000, end)
                 .stalled(3)
                 .event(end + 10, new Event.ReadBack(0, "read back by id, with linearizable reads"))
                 .event(end + 20, new Event.WorkloadRemoved(KEYS, 0))

@@ -35,7 +35,7 @@ class ReporterTest {
                 sample.believes(),
                 sample.teaches(),
                 sample.store(),
-                sample.workload(),
+                sample.load(),
                 timeline,
                 expect,
                 sample.runbook());
@@ -179,7 +179,7 @@ class ReporterTest {
         assertThat(findings.sentence())
                 .isEqualTo(
                         "Writes continued (longest pause 14 ms); every acknowledged write survived. Undecided: linearizable.");
-        assertThat(findings.exit()).isEqualTo(2);
+        assertThat(findings.exit()).as("no read could have missed a write").isEqualTo(2);
         assertThat(findings.prediction().fits()).isEqualTo("as predicted");
     }
 

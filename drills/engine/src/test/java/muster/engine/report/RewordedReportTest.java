@@ -45,7 +45,7 @@ class RewordedReportTest {
                 sample.believes(),
                 sample.teaches(),
                 sample.store(),
-                sample.workload(),
+                sample.load(),
                 List.of(new Step.Steady(Duration.ofSeconds(5))),
                 List.of(new WriteGap(new DurationLimit.Fixed(Duration.ofSeconds(1)))),
                 sample.runbook());

@@ -13,10 +13,10 @@ import muster.engine.check.Linearizable;
 import muster.engine.check.LostWrites;
 import muster.engine.check.WriteGap;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
@@ -63,7 +63,7 @@ public final class SampleEvidence {
                 "Losing the leader stops writes for one election, and loses no acknowledged write.",
                 List.of("consensus", "leader-election", "quorum"),
                 "etcd",
-                new Workload(8, 200, 16, 50, 10, Duration.ofSeconds(1)),
+                new LoadSettings(8, 200, 16, 50, 10, Duration.ofSeconds(1)),
                 List.of(
                         new Step.Steady(Duration.ofSeconds(5)),
                         new Step.Inject(new ProcessKill(), new Target.Leader(), Duration.ofSeconds(15), List.of()),

@@ -2,7 +2,7 @@ package muster.engine.run;
 
 import java.nio.file.Path;
 import muster.engine.cluster.Shell;
-import muster.engine.drill.Workload;
+import muster.engine.drill.LoadSettings;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.ScriptedSite;
@@ -24,7 +24,8 @@ final class CrampedRun {
             Shell.Result result = rehearsal.obey(script);
             return journal && script.startsWith("bit") ? new Shell.Result(0, longWords, "") : result;
         });
-        Workload busy = new Workload(9, journal ? 100 : Workload.RATE_LIMIT, 16, 50, 0, Rehearsal.USUAL.deadline());
+        LoadSettings busy =
+                new LoadSettings(9, journal ? 100 : LoadSettings.RATE_LIMIT, 16, 50, 0, Rehearsal.USUAL.deadline());
         try {
             rehearsal.run(site, Rehearsal.leaderKill(busy, java.time.Duration.ofSeconds(20)));
         } catch (UserException e) {

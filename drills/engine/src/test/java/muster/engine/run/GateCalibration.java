@@ -14,8 +14,8 @@ import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.cluster.FakeStore;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Evidence;
 import muster.engine.history.Operation;
@@ -31,7 +31,7 @@ import muster.engine.history.Operation;
  */
 final class GateCalibration {
 
-    private static final Workload WORKLOAD = new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1));
+    private static final LoadSettings WORKLOAD = new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1));
     private static final List<Duration> LENGTHS =
             List.of(Duration.ofMillis(400), Duration.ofSeconds(1), Duration.ofSeconds(3));
     private static final Duration LEAD = Duration.ofMillis(600);

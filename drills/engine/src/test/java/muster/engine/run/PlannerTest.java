@@ -10,10 +10,10 @@ import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.drill.Action;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.DiskFull;
@@ -334,7 +334,7 @@ class PlannerTest {
                 "Something.",
                 List.of(),
                 store,
-                new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1)),
                 List.of(steps),
                 List.of(),
                 new Runbook("s", "f", "d", "v"));

@@ -17,10 +17,10 @@ import muster.engine.check.WriteGap;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Event;
@@ -37,7 +37,7 @@ import muster.engine.report.Reporter;
  */
 final class Rehearsal {
 
-    static final Workload USUAL = new Workload(9, 200, 4, 50, 10, Duration.ofMillis(200));
+    static final LoadSettings USUAL = new LoadSettings(9, 200, 4, 50, 10, Duration.ofMillis(200));
 
     static final Duration STEADY = Duration.ofMillis(300);
     static final Duration HELD = Duration.ofMillis(800);
@@ -118,11 +118,11 @@ final class Rehearsal {
         return leaderKill(USUAL);
     }
 
-    static Drill leaderKill(Workload workload) {
+    static Drill leaderKill(LoadSettings workload) {
         return leaderKill(workload, HELD);
     }
 
-    static Drill leaderKill(Workload workload, Duration held) {
+    static Drill leaderKill(LoadSettings workload, Duration held) {
         return drill(
                 workload,
                 List.of(
@@ -132,7 +132,7 @@ final class Rehearsal {
                         new Step.Steady(STEADY)));
     }
 
-    static Drill drill(Workload workload, List<Step> timeline) {
+    static Drill drill(LoadSettings workload, List<Step> timeline) {
         List<Check> expect = List.of(
                 new WriteGap(new DurationLimit.Predicted()), new LostWrites(0), new Linearizable(), new Elections(2));
         return new Drill(

@@ -15,9 +15,9 @@ import muster.checker.verdict.VerdictKind;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.ClusterException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.ProcessKill;
@@ -256,7 +256,7 @@ class RunnerTest {
     @Test
     void sparseTraffic_isUndecided() throws Exception {
         Rehearsal rehearsal = new Rehearsal(folder);
-        Workload sparse = new Workload(3, 2, 4, 0, 0, Rehearsal.USUAL.deadline());
+        LoadSettings sparse = new LoadSettings(3, 2, 4, 0, 0, Rehearsal.USUAL.deadline());
 
         Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), Rehearsal.leaderKill(sparse));
 

@@ -116,7 +116,7 @@ class SecondaryWorkloadTest {
                 usual.believes(),
                 usual.teaches(),
                 usual.store(),
-                usual.workload(),
+                usual.load(),
                 usual.timeline(),
                 usual.expect(),
                 usual.runbook(),

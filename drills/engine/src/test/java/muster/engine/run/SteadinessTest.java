@@ -11,10 +11,10 @@ import muster.checker.verdict.VerdictKind;
 import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.SteadyLimits;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
-import muster.engine.drill.Workload;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
@@ -171,7 +171,7 @@ class SteadinessTest {
             return new Shell.Result(0, script + ": done", "");
         });
         Drill drill = Rehearsal.drill(
-                new Workload(9, 200, 4, 50, 0, Duration.ofSeconds(1)),
+                new LoadSettings(9, 200, 4, 50, 0, Duration.ofSeconds(1)),
                 List.of(
                         new Step.Steady(Rehearsal.STEADY),
                         new Step.Inject(new ProcessKill(), new Target.Leader(), Rehearsal.HELD, List.of()),
@@ -192,7 +192,7 @@ class SteadinessTest {
 
     @Test
     void lowerRate_leavesEnoughWritesToSeeAGap() {
-        Workload usual = new Workload(9, 200, 16, 50, 0, Duration.ofSeconds(1));
+        LoadSettings usual = new LoadSettings(9, 200, 16, 50, 0, Duration.ofSeconds(1));
 
         assertThat(new SteadyLimits(Duration.ofSeconds(4), null, null).lowerRate(usual, 3))
                 .hasValue(50);

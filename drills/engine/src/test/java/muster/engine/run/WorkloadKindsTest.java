@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.Check;
@@ -15,13 +16,18 @@ import muster.engine.check.LostWrites;
 import muster.engine.check.SessionGuarantees;
 import muster.engine.check.StalenessBound;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Observation;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Operation;
 import muster.engine.report.MeasuredThroughput;
+import muster.engine.workload.BankWorkload;
+import muster.engine.workload.CallMix;
+import muster.engine.workload.InsertWorkload;
+import muster.engine.workload.RegisterWorkload;
+import muster.engine.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,14 +39,14 @@ class WorkloadKindsTest {
     @TempDir
     Path folder;
 
-    private static Drill drill(Workload.Kind kind, List<Check> expect) {
+    private static Drill drill(Function<CallMix, Workload> kind, List<Check> expect) {
         return new Drill(
                 "quiet",
                 "Nothing happens",
                 "All is well.",
                 List.of("quorum"),
                 "fake",
-                new Workload(kind, 6, 300, 4, 30, 30, 0, DEADLINE),
+                new LoadSettings(kind.apply(new CallMix(4, 30, 30, 0)), 6, 300, DEADLINE),
                 List.of(new Step.Steady(Duration.ofMillis(1_500))),
                 expect,
                 new Runbook("s", "f", "d", "v"));
@@ -57,7 +63,7 @@ class WorkloadKindsTest {
         Rehearsal.Judged run = run(
                 rehearsal,
                 drill(
-                        Workload.Kind.REGISTER,
+                        RegisterWorkload::new,
                         List.of(new SessionGuarantees(), new StalenessBound(Duration.ofMillis(100)))));
 
         assertThat(run.by("session-guarantees").verdict())
@@ -78,7 +84,7 @@ class WorkloadKindsTest {
         Rehearsal.Judged run = run(
                 rehearsal,
                 drill(
-                        Workload.Kind.REGISTER,
+                        RegisterWorkload::new,
                         List.of(new SessionGuarantees(), new StalenessBound(Duration.ofMillis(1)))));
 
         assertThat(run.by("session-guarantees").verdict()).isEqualTo(VerdictKind.BROKEN);
@@ -90,7 +96,7 @@ class WorkloadKindsTest {
     @Test
     void insertWorkload_detectsLostElement() throws Exception {
         Rehearsal rehearsal = new Rehearsal(folder);
-        Drill drill = drill(Workload.Kind.INSERT, List.of(new ElementsPersist(), new LostWrites(0)));
+        Drill drill = drill(InsertWorkload::new, List.of(new ElementsPersist(), new LostWrites(0)));
         assertThat(run(rehearsal, drill).findings().exit()).isZero();
 
         AtomicLong forgotten = new AtomicLong(-1);
@@ -106,7 +112,7 @@ class WorkloadKindsTest {
 
     @Test
     void bankWorkload_detectsHalfAppliedTransfer() throws Exception {
-        Drill drill = drill(Workload.Kind.BANK, List.of(new BankInvariant(), new LostWrites(0)));
+        Drill drill = drill(BankWorkload::new, List.of(new BankInvariant(), new LostWrites(0)));
         assertThat(run(new Rehearsal(folder), drill).findings().exit()).isZero();
 
         AtomicLong halved = new AtomicLong(-1);

@@ -7,6 +7,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import muster.engine.command.ForeignText;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import muster.kubernetes.ApiRequests;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,7 @@ final class ApiOutcomes {
     /** Returns the outcome of a call that received no response. */
     static Outcome of(Throwable error) {
         Throwable lost = neverSent(error);
-        return lost == null
-                ? new Outcome.Unknown(describe(error))
-                : new Outcome.Refused("not sent: " + unreachable(lost));
+        return lost == null ? new Outcome.Unknown(describe(error)) : Outcome.Refused.notSent(unreachable(lost));
     }
 
     /** Returns the outcome of a call that received an error response. */
@@ -38,7 +37,9 @@ final class ApiOutcomes {
             // The server returns these errors before it stores anything: invalid request, missing credentials or
             // permission, missing object, conflict with the current object, object too large or invalid, too many
             // requests (also from API priority and fairness).
-            case 400, 401, 403, NOT_FOUND, 405, 406, CONFLICT, 410, 413, 415, 422, 429 -> new Outcome.Refused(why);
+            case 400, 401, 403, 405, 406, 410, 413, 415, 422, 429 -> new Outcome.Refused(why);
+            case NOT_FOUND -> new Outcome.Refused(RefusalCode.NOT_FOUND, why);
+            case CONFLICT -> new Outcome.Refused(RefusalCode.CONFLICT, why);
             // A timeout or a leader change of etcd is reported as 500, a timeout of the request as 504. A server that
             // shuts down or is not ready returns 503. So does a failed webhook, after which the effect of the call is
             // unknown.

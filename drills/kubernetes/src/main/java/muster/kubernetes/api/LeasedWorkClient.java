@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.cluster.PendingCalls;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
@@ -32,7 +33,7 @@ final class LeasedWorkClient implements Client {
     private final LeasedWork work;
     private final RunObjects objects;
     private final ScheduledExecutorService timer;
-    private final PendingCalls inFlight = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls(ApiOutcomes::of);
 
     LeasedWorkClient(Member member, ApiRequests requests, LeasedWork work, String run, ScheduledExecutorService timer) {
         this.member = member;
@@ -43,7 +44,7 @@ final class LeasedWorkClient implements Client {
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
+    public CompletableFuture<Outcome> send(Call call, Duration patience) {
         return inFlight.send(() -> dispatch(call));
     }
 
@@ -62,11 +63,11 @@ final class LeasedWorkClient implements Client {
                         .thenApply(this::observed);
             case WRITE, COMPARE_AND_SET ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: each object is processed only once; use kind insert"));
-            case FUNCTION -> throw new IllegalArgumentException("a function needs a session");
+                        Outcome.Refused.notSent("each object is processed only once; use kind insert"));
+            case FUNCTION -> throw new IllegalArgumentException("no workload has a binding for this store");
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: %s does not support the bank workload".formatted(work.store())));
+                        Outcome.Refused.notSent("%s does not support the bank workload".formatted(work.store())));
         };
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.cluster.PendingCalls;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Outcome;
 
@@ -24,7 +25,7 @@ final class PodClient implements Client {
     private final String name;
     private final URI pod;
     private final Duration deadline;
-    private final PendingCalls inFlight = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls(ApiOutcomes::of);
 
     /**
      * Creates the client.
@@ -40,14 +41,14 @@ final class PodClient implements Client {
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
+    public CompletableFuture<Outcome> send(Call call, Duration patience) {
         return switch (call.kind()) {
             case LOCAL_READ -> inFlight.send(this::ask);
-            case FUNCTION -> throw new IllegalArgumentException("a function needs a session");
+            case FUNCTION -> throw new IllegalArgumentException("no workload has a binding for this store");
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: k3s-pods does not support the bank workload"));
-            case READ, WRITE, COMPARE_AND_SET, INSERT -> api.send(call);
+                        Outcome.Refused.notSent("k3s-pods does not support the bank workload"));
+            case READ, WRITE, COMPARE_AND_SET, INSERT -> api.send(call, patience);
         };
     }
 

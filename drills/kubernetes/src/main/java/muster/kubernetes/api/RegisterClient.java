@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.cluster.PendingCalls;
 import muster.engine.history.LogPosition;
 import muster.engine.history.Member;
 import muster.engine.history.Outcome;
@@ -22,7 +23,7 @@ final class RegisterClient implements Client {
     private final ApiRequests requests;
     private final RegisterMap map;
     private final Duration deadline;
-    private final PendingCalls inFlight = new PendingCalls();
+    private final PendingCalls inFlight = new PendingCalls(ApiOutcomes::of);
 
     /**
      * Creates the client.
@@ -37,7 +38,7 @@ final class RegisterClient implements Client {
     }
 
     @Override
-    public CompletableFuture<Outcome> send(Call call) {
+    public CompletableFuture<Outcome> send(Call call, Duration patience) {
         return inFlight.send(() -> dispatch(call));
     }
 
@@ -48,10 +49,10 @@ final class RegisterClient implements Client {
 
     private CompletableFuture<Outcome> dispatch(Call call) {
         return switch (call.kind()) {
-            case FUNCTION -> throw new IllegalArgumentException("a function needs a session");
+            case FUNCTION -> throw new IllegalArgumentException("no workload has a binding for this store");
             case TRANSFER, SNAPSHOT, LOCAL_SNAPSHOT ->
                 CompletableFuture.completedFuture(
-                        new Outcome.Refused("not sent: kubernetes does not support the bank workload"));
+                        Outcome.Refused.notSent("kubernetes does not support the bank workload"));
             case READ -> ask(map.read(call.key())).thenApply(this::observed);
             case LOCAL_READ -> ask(map.listFromCache(call.key())).thenApply(this::listed);
             case INSERT -> ask(map.create(call)).thenApply(reply -> written(call, reply));

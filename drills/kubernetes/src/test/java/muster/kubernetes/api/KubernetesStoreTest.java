@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
@@ -120,8 +121,7 @@ final class KubernetesStoreTest {
     @Test
     void stoppedServer_isReportedAsConnectionRefused() throws Exception {
         api.close();
-        assertThat(send(Operation.Kind.WRITE, "v1", null))
-                .isEqualTo(new Outcome.Refused("not sent: connection refused"));
+        assertThat(send(Operation.Kind.WRITE, "v1", null)).isEqualTo(Outcome.Refused.notSent("connection refused"));
         assertThat(store.inspect(server, System.nanoTime(), LIMIT).response())
                 .isInstanceOf(StatusSample.ConnectionRefused.class);
         assertThatThrownBy(() -> store.readBack("run-1", Duration.ofMillis(300)))
@@ -170,7 +170,8 @@ final class KubernetesStoreTest {
 
     private Outcome send(Operation.Kind kind, @Nullable String argument, @Nullable String expected) throws Exception {
         try (Client client = store.open("run-1", server)) {
-            CompletableFuture<Outcome> answer = client.send(new Call(3, kind, "k0", argument, expected));
+            CompletableFuture<Outcome> answer =
+                    client.send(new Call(3, kind, "k0", argument, expected), LoadSettings.DEADLINE_LIMIT);
             return answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
     }

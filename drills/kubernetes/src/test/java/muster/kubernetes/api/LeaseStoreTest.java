@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
@@ -103,6 +104,7 @@ final class LeaseStoreTest {
 
     private static Outcome ask(Client client, long op, Operation.Kind kind, @Nullable String argument)
             throws Exception {
-        return client.send(new Call(op, kind, "e" + op, argument, null)).get(10, TimeUnit.SECONDS);
+        return client.send(new Call(op, kind, "e" + op, argument, null), LoadSettings.DEADLINE_LIMIT)
+                .get(10, TimeUnit.SECONDS);
     }
 }

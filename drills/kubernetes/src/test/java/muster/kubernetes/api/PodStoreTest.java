@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
@@ -77,6 +78,7 @@ final class PodStoreTest {
 
     private static Outcome ask(Client client, long op, Operation.Kind kind, @Nullable String argument)
             throws Exception {
-        return client.send(new Call(op, kind, "k0", argument, null)).get(10, TimeUnit.SECONDS);
+        return client.send(new Call(op, kind, "k0", argument, null), LoadSettings.DEADLINE_LIMIT)
+                .get(10, TimeUnit.SECONDS);
     }
 }

@@ -37,7 +37,7 @@ public record SharedRun(RunFolder folder, Drill drill, String text, boolean publ
                 change.apply(drill.believes()),
                 drill.teaches(),
                 drill.store(),
-                drill.workload(),
+                drill.load(),
                 drill.timeline(),
                 drill.expect(),
                 drill.runbook().with(change),

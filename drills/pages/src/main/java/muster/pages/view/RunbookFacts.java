@@ -17,8 +17,8 @@ import muster.engine.report.Findings.LongestCall;
 import muster.engine.report.Findings.WriteCounts;
 import muster.engine.report.Report;
 import muster.engine.report.RunFigures;
-import muster.engine.workload.ClientProgram;
 import muster.engine.workload.VariantComparison;
+import muster.engine.workload.Workload;
 
 /**
  * The facts from a run for on-call engineers: how long the outage lasts, what clients experience, and what recovers the cluster. All
@@ -123,7 +123,7 @@ public final class RunbookFacts {
         }
         report.drill()
                 .program()
-                .flatMap(ClientProgram::provocation)
+                .flatMap(Workload::provocation)
                 .ifPresent(fault -> report.evidence()
                         .provocations()
                         .forEach(window -> lines.add("The workload's own fault lasted %s: %s."

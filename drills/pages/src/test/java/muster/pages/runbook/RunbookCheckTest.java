@@ -50,7 +50,7 @@ class RunbookCheckTest {
                         sample.believes(),
                         sample.teaches(),
                         sample.store(),
-                        sample.workload(),
+                        sample.load(),
                         sample.timeline(),
                         sample.expect(),
                         runbook),

@@ -25,7 +25,7 @@ final class RunbookDrills {
                 sample.believes(),
                 sample.teaches(),
                 store,
-                sample.workload(),
+                sample.load(),
                 sample.timeline(),
                 sample.expect(),
                 runbook);

@@ -11,6 +11,7 @@ import java.util.Set;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.history.Outcome;
+import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
@@ -62,14 +63,23 @@ public final class PostgresOutcomes {
 
     /** Returns the outcome of a call whose connection could not be opened. Nothing was sent. */
     public static Outcome.Refused connecting(SQLException error) {
-        return new Outcome.Refused("not sent: " + describe(error));
+        return Outcome.Refused.notSent(describe(error));
     }
 
     /** Returns the outcome of a call that was sent and failed with this error. */
     public static Outcome of(SQLException error) {
         return endedTheSession(error) || !rolledBack(error)
                 ? new Outcome.Unknown(describe(error))
-                : new Outcome.Refused(describe(error));
+                : new Outcome.Refused(code(error.getSQLState()), describe(error));
+    }
+
+    private static RefusalCode code(String state) {
+        return switch (state.substring(0, 2)) {
+            case "08" -> RefusalCode.NOT_SENT;
+            case "23" -> RefusalCode.CONSTRAINT;
+            case "40" -> RefusalCode.CONFLICT;
+            default -> state.equals("55P03") ? RefusalCode.LOCK_TIMEOUT : RefusalCode.OTHER;
+        };
     }
 
     private static boolean rolledBack(SQLException error) {

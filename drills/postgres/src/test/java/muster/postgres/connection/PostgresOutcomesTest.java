@@ -31,7 +31,9 @@ final class PostgresOutcomesTest {
             })
     void statementError_isRefused(String state) {
         assertThat(PostgresOutcomes.of(raised("ERROR", state)))
-                .isEqualTo(new Outcome.Refused("ERROR: words (SQLSTATE %s)".formatted(state)));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.why()).isEqualTo("ERROR: words (SQLSTATE %s)".formatted(state)));
     }
 
     @ParameterizedTest

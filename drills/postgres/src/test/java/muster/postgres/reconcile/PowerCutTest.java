@@ -15,6 +15,7 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WriteAccounting;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
+import muster.engine.drill.LoadSettings;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
@@ -101,7 +102,8 @@ class PowerCutTest {
             for (long id = 0; id < WRITES; id++) {
                 String key = "k" + id % 4;
                 String value = "v" + id;
-                Outcome outcome = client.send(new Call(id, Operation.Kind.WRITE, key, value, null))
+                Outcome outcome = client.send(
+                                new Call(id, Operation.Kind.WRITE, key, value, null), LoadSettings.DEADLINE_LIMIT)
                         .get(10, TimeUnit.SECONDS);
                 assertThat(outcome).isInstanceOf(Outcome.Acked.class);
                 long at = id * 1_000_000;

@@ -1,8 +1,8 @@
-package muster.engine.run;
+package muster.engine.workload;
 
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 import muster.engine.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ final class LatestWrites {
     }
 
     /** Returns the key that a client last wrote in half of the calls, at random, and the other key otherwise. */
-    String keyOr(int client, String other, SplittableRandom random) {
+    String keyOr(int client, String other, RandomGenerator random) {
         @Nullable String own = keys.get(client);
         return own == null || random.nextBoolean() ? other : own;
     }

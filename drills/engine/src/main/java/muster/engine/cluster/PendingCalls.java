@@ -1,23 +1,30 @@
-package muster.kubernetes.api;
+package muster.engine.cluster;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import muster.engine.history.Outcome;
 
 /** The calls of one client that have no outcome yet. Closing it completes them with an unknown outcome. */
-final class PendingCalls implements AutoCloseable {
+public final class PendingCalls implements AutoCloseable {
 
     private final Map<Long, CompletableFuture<Outcome>> calls = new ConcurrentHashMap<>();
     private final AtomicLong turns = new AtomicLong();
+    private final Function<Throwable, Outcome> errors;
     private volatile boolean closed;
 
+    /** @param errors the store's outcome for a call that ends with an error */
+    public PendingCalls(Function<Throwable, Outcome> errors) {
+        this.errors = errors;
+    }
+
     /** Sends a call, and converts an exception to an outcome. */
-    CompletableFuture<Outcome> send(Supplier<CompletableFuture<Outcome>> call) {
+    public CompletableFuture<Outcome> send(Supplier<CompletableFuture<Outcome>> call) {
         if (closed) {
-            return CompletableFuture.completedFuture(new Outcome.Refused("not sent: its client is closed"));
+            return CompletableFuture.completedFuture(Outcome.Refused.notSent("its client is closed"));
         }
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long turn = turns.getAndIncrement();
@@ -27,13 +34,17 @@ final class PendingCalls implements AutoCloseable {
         }
         var _ = call.get().whenComplete((ended, error) -> {
             calls.remove(turn);
-            outcome.complete(error == null ? ended : ApiOutcomes.of(error));
+            try {
+                outcome.complete(error == null ? ended : errors.apply(error));
+            } catch (RuntimeException defect) {
+                outcome.completeExceptionally(defect);
+            }
         });
         return outcome;
     }
 
     /** Returns whether this client is closed and rejects further calls. */
-    boolean closed() {
+    public boolean closed() {
         return closed;
     }
 

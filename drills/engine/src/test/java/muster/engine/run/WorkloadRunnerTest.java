@@ -8,31 +8,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.checker.verdict.VerdictKind;
+import muster.engine.check.DurationLimit;
+import muster.engine.check.WorkloadCheck;
+import muster.engine.check.WriteGap;
+import muster.engine.cluster.Request;
 import muster.engine.drill.Drill;
+import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.drill.Workload;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.history.Event;
 import muster.engine.history.Operation;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.workload.Binding;
-import muster.engine.workload.ComparedProgram;
+import muster.engine.workload.Caller;
+import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
 import muster.engine.workload.VariantResult;
+import muster.engine.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of a client program on an in-memory store, judged by their files. */
-class ProgramLoadTest {
+class WorkloadRunnerTest {
     private static final Variant WRONG = Variant.wrong("careless", "no care", List.of("harm"), "harm()");
     private static final Variant RIGHT = Variant.right("careful", "care", "check()");
 
@@ -40,7 +47,7 @@ class ProgramLoadTest {
     Path folder;
 
     /** Each variant makes one call in the fault, which counts as an anomaly if it is named {@code harm}. */
-    private record Sample(String setUp, String wrongCall, String rightCall) implements ComparedProgram {
+    private record Sample(String setUp, String wrongCall, String rightCall) implements ComparedWorkload {
         @Override
         public String kind() {
             return "sample";
@@ -111,7 +118,7 @@ class ProgramLoadTest {
                 "It holds.",
                 List.of(),
                 "fake",
-                new Workload(program, 1, 10, Duration.ofSeconds(1)),
+                new LoadSettings(program, 1, 10, Duration.ofSeconds(1)),
                 List.of(steady, new Step.Provoke(Duration.ofMillis(100)), steady),
                 List.of(),
                 new Runbook("s", "f", "d", "v"));
@@ -188,5 +195,69 @@ class ProgramLoadTest {
         assertThat(run.findings().exit()).isEqualTo(130);
         assertThat(run.by("anomaly-prevented").verdict()).isEqualTo(VerdictKind.UNDECIDED);
         assertThat(run.events()).contains("WorkloadRemoved");
+    }
+
+    /** Calls one function in an open loop, and calls it a write. */
+    private record Probe(String function) implements Workload {
+        @Override
+        public String kind() {
+            return "probe";
+        }
+
+        @Override
+        public Map<String, Binding> bindings() {
+            return Map.of("fake", (_, name, values) -> new Request(name, values));
+        }
+
+        @Override
+        public List<WorkloadCheck> checks() {
+            return List.of();
+        }
+
+        @Override
+        public Set<String> writes() {
+            return Set.of("put");
+        }
+
+        @Override
+        public boolean spansAllSteps() {
+            return true;
+        }
+
+        @Override
+        public void run(ProgramContext context) {
+            Caller caller = context.connect(0, context.members().getLast());
+            context.awaitWarmUp();
+            context.atRate(
+                    context.ratePerSecond(),
+                    1,
+                    (_, due) -> () -> caller.due(due).call(function));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"put, true", "get, false"})
+    void functions_getTheSchedulerAndTheChecksOfWrites(String function, boolean writes) throws Exception {
+        Drill drill = new Drill(
+                "probe",
+                "A probe",
+                "It holds.",
+                List.of(),
+                "fake",
+                new LoadSettings(new Probe(function), 1, 100, Duration.ofSeconds(1)),
+                List.of(new Step.Steady(Duration.ofSeconds(1))),
+                List.of(new WriteGap(new DurationLimit.Fixed(Duration.ofMinutes(1)))),
+                new Runbook("s", "f", "d", "v"));
+        Rehearsal rehearsal = new Rehearsal(folder);
+
+        Rehearsal.Judged run = rehearsal.run(new ScriptedSite(3, rehearsal::obey), drill);
+
+        List<Operation> calls = run.evidence().ops();
+        assertThat(calls)
+                .isNotEmpty()
+                .allMatch(call -> call.kind() == Operation.Kind.FUNCTION && call.dueNanos() < call.sentNanos())
+                .allMatch(call -> (call.dueNanos() - calls.getFirst().dueNanos()) % 10_000_000 == 0);
+        assertThat(run.findings().verdicts().getFirst().measured().equals("not measured"))
+                .isNotEqualTo(writes);
     }
 }

@@ -9,7 +9,7 @@ import muster.engine.history.Evidence;
  * A client program with wrong and right variants. A run holds if each wrong variant shows exactly the anomalies that it names, and no
  * right one shows any. If one did not appear, the run is undecided.
  */
-public interface ComparedProgram extends ClientProgram {
+public interface ComparedWorkload extends Workload {
 
     /** What {@link VariantResult#anomalies} counts, in the plural: {@code lost updates}. */
     String anomaly();

@@ -3,16 +3,19 @@ package muster.engine.workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.history.Evidence;
+import muster.engine.history.Operation;
+import muster.engine.history.Outcome;
 
 /**
- * A workload with its own client program, as one immutable value: its fields, its code, its checks, and a binding for each store.
+ * What the clients of a run do, as one immutable value: its fields, its client program, its checks, and a binding for each store.
  *
  * <p>The runner calls {@link #setUp} and then {@link #run} once for each variant. All variants run at the same time, each on its own keys or
- * tables, so that the same fault hits all of them. The clients start before the first steady step of the timeline, and stop after the last.
+ * tables, so that the same fault hits all of them.
  */
-public interface ClientProgram {
+public interface Workload {
 
     /** The workload's kind in a drill file. */
     String kind();
@@ -22,11 +25,46 @@ public interface ClientProgram {
         return List.of(Variant.ONLY);
     }
 
-    /** The binding for each store that can run this workload, by the store's name. */
+    /** The binding of its functions for each store that can run them, by the store's name; empty if it only reads and writes. */
     Map<String, Binding> bindings();
 
     /** The checks of every run. A drill can expect further ones. */
     List<WorkloadCheck> checks();
+
+    /** The functions that change the store. */
+    default Set<String> writes() {
+        return Set.of();
+    }
+
+    /** What its calls give a check to judge, once {@link #asReadOrWrite} has translated them. */
+    default Set<CallCapability> capabilities() {
+        return writes().isEmpty() ? Set.of() : Set.of(CallCapability.WRITES);
+    }
+
+    /** Returns a call as the checks of reads and writes see it; unchanged if it is neither. */
+    default Operation asReadOrWrite(Operation call) {
+        if (!writes().contains(call.name())) {
+            return call;
+        }
+        String value = "v" + call.id();
+        return call.as(
+                Operation.Kind.WRITE,
+                call.key(),
+                value,
+                null,
+                call.outcome() instanceof Outcome.Acked acked
+                        ? new Outcome.Acked(value, acked.stamp())
+                        : call.outcome());
+    }
+
+    /**
+     * True if its clients warm up before the first step, and run until the last has ended. The steps begin when {@link #run} first calls
+     * {@link ProgramContext#awaitWarmUp}. Other clients run from the first steady step to the last, because earlier steps may prepare the
+     * servers for them.
+     */
+    default boolean spansAllSteps() {
+        return false;
+    }
 
     /** False if it makes no calls, so that its checks rest on the messages of the nodes alone. */
     default boolean hasClients() {
