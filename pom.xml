@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>muster</groupId>
+        <artifactId>muster-workloads</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>muster</groupId>
         <artifactId>muster-catalog</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,6 +17,7 @@
   <modules>
     <module>checker</module>
     <module>engine</module>
+    <module>workloads</module>
     <module>catalog</module>
     <module>etcd</module>
     <module>postgres</module>

@@ -19,6 +19,10 @@
       <artifactId>muster-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>muster</groupId>
+      <artifactId>muster-workloads</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

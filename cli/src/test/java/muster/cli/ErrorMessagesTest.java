@@ -35,6 +35,7 @@ import muster.postgres.error.PostgresError;
 import muster.sites.error.SiteError;
 import muster.study.error.StudyError;
 import muster.telemetry.error.TelemetryError;
+import muster.workloads.mistake.WorkloadError;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,7 +56,8 @@ class ErrorMessagesTest {
                 PostgresError.class,
                 SiteError.class,
                 StudyError.class,
-                TelemetryError.class);
+                TelemetryError.class,
+                WorkloadError.class);
     }
 
     /** Renaming a constant can change a code on which scripts rely. {@code -Dmuster.messages=write} writes the files. */

@@ -2,6 +2,8 @@ package muster.cli;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -53,6 +55,7 @@ class ModuleRulesTest {
         for (String module : List.of(
                 "checker",
                 "engine",
+                "workloads",
                 "catalog",
                 "etcd",
                 "postgres",
@@ -89,6 +92,7 @@ class ModuleRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
+                        "muster.workloads..",
                         "muster.catalog..",
                         "muster.etcd..",
                         "muster.postgres..",
@@ -100,6 +104,24 @@ class ModuleRulesTest {
                         "muster.telemetry..",
                         "muster.study..",
                         "muster.cli..")
+                .check(ALL);
+    }
+
+    @Test
+    void workloads_dependOnlyOnTheEngine_andOnlyTheCatalogSeesThem() {
+        noClasses()
+                .that()
+                .resideInAPackage("muster.workloads..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("muster..")
+                        .and(resideOutsideOfPackages("muster.workloads..", "muster.engine..", "muster.checker..")))
+                .check(ALL);
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("muster.workloads..", "muster.catalog..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("muster.workloads..")
                 .check(ALL);
     }
 

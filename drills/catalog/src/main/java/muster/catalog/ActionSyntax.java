@@ -3,9 +3,9 @@ package muster.catalog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Keyword;
 import muster.engine.drill.Action;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Keyword;
 
 /** Defines the actions that a drill can contain. */
 final class ActionSyntax {

@@ -3,19 +3,19 @@ package muster.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.FormattedShape;
-import muster.catalog.shape.IntegerShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ListShape;
-import muster.catalog.shape.LocatedValue;
-import muster.catalog.shape.ProseShape;
-import muster.catalog.shape.TextOrStructureShape;
-import muster.catalog.shape.ValueShape;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Field;
+import muster.engine.shape.Fields;
+import muster.engine.shape.FormattedShape;
+import muster.engine.shape.IntegerShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ListShape;
+import muster.engine.shape.LocatedValue;
+import muster.engine.shape.ProseShape;
+import muster.engine.shape.TextOrStructureShape;
+import muster.engine.shape.ValueShape;
 
 /** Defines the fields of {@code decision}. */
 final class DecisionSyntax {

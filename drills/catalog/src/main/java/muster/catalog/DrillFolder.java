@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.catalog.error.CatalogError;
-import muster.catalog.shape.SpellingSuggestion;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
+import muster.engine.shape.SpellingSuggestion;
 
 /**
  * A folder with drills. Each file {@code *.yaml} or {@code *.yml} in it is a drill with the name of the file.

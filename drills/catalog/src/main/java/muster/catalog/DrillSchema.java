@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.ConvertedShape;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.FormattedShape;
-import muster.catalog.shape.IntegerShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ListShape;
-import muster.catalog.shape.NamedShape;
-import muster.catalog.shape.ProseShape;
-import muster.catalog.shape.TaggedShape;
-import muster.catalog.shape.TextOrStructureShape;
-import muster.catalog.shape.ValueShape;
+import muster.engine.shape.Choice;
+import muster.engine.shape.ConvertedShape;
+import muster.engine.shape.Field;
+import muster.engine.shape.Fields;
+import muster.engine.shape.FormattedShape;
+import muster.engine.shape.IntegerShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ListShape;
+import muster.engine.shape.NamedShape;
+import muster.engine.shape.ProseShape;
+import muster.engine.shape.TaggedShape;
+import muster.engine.shape.TextOrStructureShape;
+import muster.engine.shape.ValueShape;
 
 /**
  * Generates a JSON Schema (2020-12) for the drill format, from the same definitions that the reader uses. The

@@ -2,7 +2,7 @@ package muster.catalog;
 
 import java.time.Duration;
 import java.util.Optional;
-import muster.catalog.shape.QuantityFormat;
+import muster.engine.shape.QuantityFormat;
 
 /** Parses durations as users type them. */
 public final class DurationFormat {

@@ -5,14 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.FieldValues;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.FormattedShape;
-import muster.catalog.shape.IntegerShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.QuantityFormat;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.fault.ChangedSettings;
@@ -36,6 +28,14 @@ import muster.engine.fault.ProcessStop;
 import muster.engine.fault.QuotaFull;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.fault.SecondPrimaryFault;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Field;
+import muster.engine.shape.FieldValues;
+import muster.engine.shape.Fields;
+import muster.engine.shape.FormattedShape;
+import muster.engine.shape.IntegerShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.QuantityFormat;
 
 /** The syntax of faults in a drill file. */
 final class FaultSyntax {

@@ -2,15 +2,15 @@ package muster.catalog;
 
 import java.util.List;
 import java.util.Optional;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.FieldValues;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ProseShape;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Field;
+import muster.engine.shape.FieldValues;
+import muster.engine.shape.Fields;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ProseShape;
 
 /** Defines the fields of one step and of one decision of a runbook. */
 final class RunbookStepSyntax {

@@ -3,22 +3,22 @@ package muster.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.ConvertedShape;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.FieldValues;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ListShape;
-import muster.catalog.shape.LocatedValue;
-import muster.catalog.shape.NamedShape;
-import muster.catalog.shape.ProseShape;
-import muster.catalog.shape.TextOrStructureShape;
-import muster.catalog.shape.ValueShape;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookIncident;
 import muster.engine.drill.RunbookStep;
+import muster.engine.shape.Choice;
+import muster.engine.shape.ConvertedShape;
+import muster.engine.shape.Field;
+import muster.engine.shape.FieldValues;
+import muster.engine.shape.Fields;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ListShape;
+import muster.engine.shape.LocatedValue;
+import muster.engine.shape.NamedShape;
+import muster.engine.shape.ProseShape;
+import muster.engine.shape.TextOrStructureShape;
+import muster.engine.shape.ValueShape;
 
 /** Defines the fields of {@code runbook}. */
 final class RunbookSyntax {

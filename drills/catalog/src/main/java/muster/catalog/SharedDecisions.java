@@ -2,8 +2,8 @@ package muster.catalog;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import muster.catalog.shape.Keyword;
 import muster.engine.drill.DrillDecision;
+import muster.engine.shape.Keyword;
 
 /** The decisions that can be asked for by name, whichever decision the drills of their runs refer to. */
 public final class SharedDecisions {

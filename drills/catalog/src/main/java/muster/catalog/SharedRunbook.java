@@ -1,14 +1,14 @@
 package muster.catalog;
 
 import java.util.List;
-import muster.catalog.shape.ConvertedShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ListShape;
-import muster.catalog.shape.LocatedValue;
-import muster.catalog.shape.ValueShape;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookDecision;
 import muster.engine.drill.RunbookStep;
+import muster.engine.shape.ConvertedShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ListShape;
+import muster.engine.shape.LocatedValue;
+import muster.engine.shape.ValueShape;
 
 /** The runbooks that several drills share, and the steps and decisions that several runbooks share. */
 final class SharedRunbook {

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.FieldValues;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.FormattedShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.ListShape;
-import muster.catalog.shape.LocatedValue;
-import muster.catalog.shape.NamedShape;
-import muster.catalog.shape.QuantityFormat;
-import muster.catalog.shape.ValueShape;
 import muster.engine.drill.Action;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.fault.Fault;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Field;
+import muster.engine.shape.FieldValues;
+import muster.engine.shape.Fields;
+import muster.engine.shape.FormattedShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.ListShape;
+import muster.engine.shape.LocatedValue;
+import muster.engine.shape.NamedShape;
+import muster.engine.shape.QuantityFormat;
+import muster.engine.shape.ValueShape;
 
 /** Defines the steps of the field {@code timeline}. */
 final class StepSyntax {

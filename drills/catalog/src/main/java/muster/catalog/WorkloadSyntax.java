@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import muster.catalog.shape.Choice;
-import muster.catalog.shape.Field;
-import muster.catalog.shape.FieldValues;
-import muster.catalog.shape.Fields;
-import muster.catalog.shape.IntegerShape;
-import muster.catalog.shape.Keyword;
-import muster.catalog.shape.QuantityFormat;
-import muster.catalog.shape.TaggedShape;
-import muster.catalog.shape.ValueShape;
-import muster.catalog.workload.WorkloadDefinition;
-import muster.catalog.workload.Workloads;
 import muster.engine.drill.LoadSettings;
+import muster.engine.shape.Choice;
+import muster.engine.shape.Field;
+import muster.engine.shape.FieldValues;
+import muster.engine.shape.Fields;
+import muster.engine.shape.IntegerShape;
+import muster.engine.shape.Keyword;
+import muster.engine.shape.QuantityFormat;
+import muster.engine.shape.TaggedShape;
+import muster.engine.shape.ValueShape;
 import muster.engine.workload.BankWorkload;
 import muster.engine.workload.CallMix;
 import muster.engine.workload.InsertWorkload;
 import muster.engine.workload.ReadWriteWorkload;
 import muster.engine.workload.RegisterWorkload;
+import muster.engine.workload.WorkloadDefinition;
+import muster.workloads.Workloads;
 
 /** Defines the fields of {@code workload}. */
 final class WorkloadSyntax {

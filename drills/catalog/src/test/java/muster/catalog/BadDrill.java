@@ -2,8 +2,8 @@ package muster.catalog;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.catalog.workload.WorkloadDefinition;
-import muster.catalog.workload.Workloads;
+import muster.engine.workload.WorkloadDefinition;
+import muster.workloads.Workloads;
 
 /**
  * The valid sample with one part replaced by an invalid one.

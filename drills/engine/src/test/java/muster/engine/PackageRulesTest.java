@@ -31,7 +31,8 @@ class PackageRulesTest {
             Map.entry("cluster", List.of("history", "command", "error")),
             Map.entry("fault", List.of("cluster", "history", "command", "error")),
             Map.entry("check", List.of("history")),
-            Map.entry("workload", List.of("check", "cluster", "history", "command")),
+            Map.entry("shape", List.of("yaml")),
+            Map.entry("workload", List.of("shape", "check", "cluster", "history", "command")),
             Map.entry("drill", List.of("history", "fault", "check", "workload")),
             Map.entry("run", List.of("drill", "workload", "fault", "cluster", "history", "command", "error")),
             Map.entry("report", List.of("drill", "workload", "check", "history")));

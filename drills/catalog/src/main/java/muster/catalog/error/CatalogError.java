@@ -16,11 +16,6 @@ public enum CatalogError implements ErrorTemplate {
             "{file}: invalid file name; use lowercase letters, digits and hyphens, and end it with {ending}"),
     INVALID_DRILL_NAME("\"{name}\" is no name for a drill; use lowercase letters, digits and hyphens"),
     INVALID_PATH("invalid-file-name", "invalid file name: {reason}"),
-    NO_PREPARED_TRANSACTIONS(
-            "max_prepared_transactions is 0 on {member}, and a change needs a restart. A new lab has the setting: muster lab down"),
-    OUTBOX_NOT_DELIVERED("the saga could not deliver transfer {transfer} from its outbox"),
-    TWO_PRIMARIES_NEEDED(
-            "the workload {workload} needs two primaries, but there are {count}: put its steps within the fault second-primary"),
     NO_SUCH_FILE("{file}: there is no such file"),
     NO_FILE_IN_FOLDER("no-such-file", "{file}: there is no such file{suggestion}"),
     NOT_A_FILE("{file}: this is not a file"),

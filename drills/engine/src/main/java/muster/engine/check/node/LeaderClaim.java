@@ -9,7 +9,7 @@ import muster.engine.check.Quantities;
  */
 public record LeaderClaim(String node, long term, long atNanos, long startedNanos) {
     /** Returns a text such as "n2 leads in term 3 from 4.120 s on". */
-    String describe() {
+    public String describe() {
         return "%s leads in term %d from %s on".formatted(node, term, Quantities.moment(atNanos));
     }
 }

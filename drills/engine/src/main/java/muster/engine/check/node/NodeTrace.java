@@ -235,7 +235,7 @@ public final class NodeTrace {
     }
 
     /** The verdict of a check that needs a leader, in a run that showed none. */
-    static Verdict noLeader() {
+    public static Verdict noLeader() {
         return new Verdict.Undecided("not measured", "No node showed that it leads.");
     }
 }

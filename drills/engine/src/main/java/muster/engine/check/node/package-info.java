@@ -1,4 +1,4 @@
-/** Checks of a program's own messages: its elections and its clocks. */
+/** The messages between the nodes of a program, as checks, reports and pages read them. */
 @NullMarked
 package muster.engine.check.node;
 

@@ -1,0 +1,5 @@
+/** Wrong and right variants of a client of etcd or PostgreSQL. */
+@NullMarked
+package muster.workloads.mistake;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package muster.workloads.node;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import muster.engine.check.IncompleteRun;
+import muster.engine.check.Verdict;
+import muster.engine.check.WorkloadCheck;
+import muster.engine.check.node.NodeTrace;
+import muster.engine.cluster.Request;
+import muster.engine.history.Evidence;
+import muster.engine.history.Operation;
+import muster.engine.history.Outcome;
+import muster.engine.history.StoreKind;
+import muster.engine.workload.Binding;
+import muster.engine.workload.Caller;
+import muster.engine.workload.ProgramContext;
+import muster.engine.workload.Workload;
+import muster.workloads.trace.ProgramRuns;
+
+/** A workload for a program that speaks Maelstrom's protocol. It sends only the requests that its kind has there. */
+public interface NodeWorkload extends Workload {
+    /** The most clients that a drill may ask for. Each node has at least one. */
+    int MOST_CLIENTS = 64;
+
+    /** Its own checks, the one that says most first. */
+    List<WorkloadCheck> ownChecks();
+
+    /** Returns the names of a request's fields, in the order of the values of a call. */
+    default List<String> fields(String function) {
+        return List.of();
+    }
+
+    @Override
+    default List<WorkloadCheck> checks() {
+        return Stream.concat(ownChecks().stream(), Stream.of(new ProgramRuns())).toList();
+    }
+
+    @Override
+    default Map<String, Binding> bindings() {
+        Binding binding =
+                (_, function, values) -> request(function.replaceFirst("^final-", ""), fields(function), values);
+        return Map.of(StoreKind.NODES.id(), binding, StoreKind.RAFT_NODES.id(), binding);
+    }
+
+    /** Returns a request with the JSON of each field. */
+    static Request request(String type, List<String> fields, List<String> values) {
+        return new Request(
+                type,
+                IntStream.range(0, fields.size())
+                        .boxed()
+                        .flatMap(index -> Stream.of(fields.get(index), values.get(index)))
+                        .toList());
+    }
+
+    /** A crash or a flood explains all other verdicts, and an undecided main check says more than one that holds. */
+    @Override
+    default Optional<String> headline(Evidence evidence) {
+        if (new ProgramRuns().evaluate(evidence) instanceof Verdict.Broken crash) {
+            return Optional.of(crash.why());
+        }
+        List<Verdict> verdicts =
+                ownChecks().stream().map(check -> check.evaluate(evidence)).toList();
+        Optional<String> broken = verdicts.stream()
+                .filter(Verdict.Broken.class::isInstance)
+                .map(Verdict::why)
+                .findFirst();
+        Optional<String> flood = new NodeTrace(evidence).flood();
+        if (flood.isPresent() && !verdicts.stream().allMatch(Verdict.Holds.class::isInstance)) {
+            return Optional.of(flood.get() + broken.map(why -> " " + why).orElse(""));
+        }
+        return Optional.of(verdicts.getFirst())
+                .filter(main -> main instanceof Verdict.Undecided && broken.isEmpty())
+                .map(Verdict::why);
+    }
+
+    /** One iteration of a client. */
+    @FunctionalInterface
+    interface Iteration {
+        void run(Caller caller) throws InterruptedException;
+    }
+
+    /** Runs the clients until the last steady step ends. Each stays with one node, and has one request open. */
+    static void runClients(ProgramContext context, Iteration iteration) throws InterruptedException {
+        int clients = Math.max(context.clients(), context.members().size());
+        context.parallel(IntStream.range(0, clients)
+                .<ProgramContext.Task>mapToObj(client -> () -> {
+                    Caller caller = context.connect(
+                            client,
+                            context.members().get(client % context.members().size()));
+                    while (context.running()) {
+                        iteration.run(caller);
+                        Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current()
+                                .nextLong(2_000_000_000L * clients / context.ratePerSecond())));
+                    }
+                })
+                .toList());
+    }
+
+    /** Runs one iteration on each node, all at the same time. */
+    static void onEachNode(ProgramContext context, Iteration iteration) throws InterruptedException {
+        context.parallel(IntStream.range(0, context.members().size())
+                .<ProgramContext.Task>mapToObj(node -> () -> iteration.run(
+                        context.connect(MOST_CLIENTS + node, context.members().get(node))))
+                .toList());
+    }
+
+    /** The verdict on a program that acknowledged none of these calls, with its most frequent answer. */
+    static Verdict noneAcknowledged(Evidence evidence, List<Operation> calls, String function) {
+        if (calls.isEmpty() || IncompleteRun.why(evidence).isPresent()) {
+            return new Verdict.Undecided(
+                    "not measured", "No %s was acknowledged before the run ended.".formatted(function));
+        }
+        String answer = Collections.max(
+                        calls.stream()
+                                .collect(Collectors.groupingBy(
+                                        call -> switch (call.outcome()) {
+                                            case Outcome.Refused refused -> refused.why();
+                                            case Outcome.Unknown unknown -> unknown.why();
+                                            case Outcome.Acked _, Outcome.AckedLocally _ -> "";
+                                        },
+                                        TreeMap::new,
+                                        Collectors.counting()))
+                                .entrySet(),
+                        Map.Entry.comparingByValue())
+                .getKey();
+        return new Verdict.Broken(
+                "0 of %d".formatted(calls.size()),
+                "No %s was acknowledged; most ended with \"%s\". Answer each with %s_ok and in_reply_to."
+                        .formatted(function, answer, function),
+                List.of());
+    }
+
+    /** Returns the calls of one function, in the order of sending. */
+    static List<Operation> calls(Evidence evidence, String function) {
+        return evidence.ops().stream().filter(op -> op.name().equals(function)).toList();
+    }
+}
