@@ -78,6 +78,16 @@ class NextStepsTest {
             for (Connection session : sessions) {
                 session.close();
             }
+            sessions.clear();
+            cluster.await(
+                    status -> assertThat(status.servers().getFirst().clients()).isZero());
+            for (int i = 0; i < 5; i++) {
+                sessions.add(cluster.session("p1", "BEGIN"));
+            }
+            cluster.cureByLastResort(Kind.NO_CONNECTION, "5 of 5", "idle in transaction");
+            for (Connection session : sessions) {
+                session.close();
+            }
 
             cluster.set("p1", "synchronous_standby_names = 'ANY 1 (p2, p3)'");
             cluster.await(
