@@ -3,6 +3,7 @@ title: All K3s servers die while pods keep serving
 believes: With every K3s server dead, pods and Services serve as before; only changes have to wait.
 teaches: [control-plane, data-plane, static-stability]
 store: k3s-pods
+needs: k3s
 workload: {clients: 9, rate: 45/s, keys: 16, reads: 30%, local-reads: 20%, deadline: 1s}
 timeline:
   - steady: 4s

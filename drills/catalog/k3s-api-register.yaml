@@ -3,6 +3,7 @@ title: What a controller sees while etcd loses its leader
 believes: Optimistic locking by resourceVersion holds and quorum reads are never stale, but an isolated server's cache returns stale lists.
 teaches: [optimistic-locking, stale-reads, network-partition, eventual-consistency, idempotency]
 store: kubernetes
+needs: k3s
 workload: {clients: 9, rate: 45/s, keys: 8, reads: 30%, swaps: 40%, deadline: 1s}
 timeline:
   - steady: 4s

@@ -3,6 +3,7 @@ title: The active controller manager's server dies
 believes: Another server takes the controller-manager's lease after it expires; until then controllers make no progress, but no work is lost.
 teaches: [leases, leader-election, reconciliation, eventual-consistency, idempotency]
 store: k3s-controllers
+needs: k3s
 workload: {kind: insert, clients: 6, rate: 4/s, keys: 8, reads: 25%, deadline: 1s}
 timeline:
   - steady: 4s

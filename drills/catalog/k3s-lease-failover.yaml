@@ -3,6 +3,7 @@ title: The active scheduler's server dies
 believes: Another server takes the scheduler's lease after it expires; until then pods stay pending, but none is lost.
 teaches: [leases, leader-election, scheduling, distributed-time]
 store: k3s-scheduler
+needs: k3s
 workload: {kind: insert, clients: 6, rate: 4/s, keys: 8, reads: 25%, deadline: 1s}
 timeline:
   - steady: 4s

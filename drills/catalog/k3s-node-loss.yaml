@@ -3,6 +3,7 @@ title: A K3s node with the PostgreSQL primary is lost
 believes: etcd and the API are back after one election, pods on other nodes keep running; PostgreSQL needs a promotion, which Kubernetes does not perform.
 teaches: [fate-sharing, failover, node-failure, rpo, replication]
 store: postgres
+needs: k3s
 also-observe: [etcd, k3s-pods]
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

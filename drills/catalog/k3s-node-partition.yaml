@@ -3,6 +3,7 @@ title: A K3s node with the PostgreSQL primary is isolated
 believes: Kubernetes does no fencing; the old primary acknowledges the writes that reach it until the partition ends, and each such write is identified and salvaged.
 teaches: [fate-sharing, split-brain, fencing, partition, replication, cap-and-pacelc]
 store: postgres
+needs: k3s
 also-observe: [etcd, k3s-pods]
 workload: {clients: 8, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -3,6 +3,7 @@ title: Two of three K3s servers lose their disks
 believes: The cluster can be rebuilt from the surviving etcd member within two minutes, and no acknowledged write that the survivor had is lost.
 teaches: [quorum, disaster-recovery, membership, recovery, consensus]
 store: etcd
+needs: k3s
 workload: {clients: 9, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:
   - steady: 5s

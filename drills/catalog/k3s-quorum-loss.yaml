@@ -3,6 +3,7 @@ title: Two of three K3s servers die, and the API fails
 believes: Without etcd's majority no server accepts a write, and the recovery needs no API and loses no acknowledged write.
 teaches: [quorum, control-plane, disaster-recovery, consensus, cap-and-pacelc]
 store: kubernetes
+needs: k3s
 workload: {clients: 9, rate: 45/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:
   - steady: 4s

@@ -3,6 +3,7 @@ title: The K3s server whose etcd leads dies
 believes: The API of the other servers pauses for one election of etcd, loses no acknowledged write, and locks hold.
 teaches: [control-plane, leader-election, optimistic-locking, consensus]
 store: kubernetes
+needs: k3s
 workload: {clients: 9, rate: 45/s, keys: 16, reads: 50%, swaps: 10%, deadline: 1s}
 timeline:
   - steady: 4s

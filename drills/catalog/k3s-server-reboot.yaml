@@ -3,6 +3,7 @@ title: A K3s server is rebooted
 believes: A clean reboot transfers the leadership, stops writes for less time than an election, and the server comes back by itself.
 teaches: [maintenance, leadership-transfer, redundancy]
 store: etcd
+needs: k3s
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:
   - steady: 5s

@@ -3,6 +3,7 @@ title: A K3s cluster is restored from an etcd snapshot
 believes: A restore brings back all data of the snapshot, and discards every write that was acknowledged after it.
 teaches: [snapshot, disaster-recovery, quorum, recovery]
 store: etcd
+needs: k3s
 workload: {clients: 9, rate: 100/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:
   - steady: 5s

@@ -22,10 +22,13 @@ unset MUSTER_INSIDE_LAB
 muster() { run "$muster" "$@"; }
 succeeds() { muster "$@" && ended 0; }
 
-# kind_of DRILL: prints the kind of site that the drill needs. A new drill runs in the lab.
+# kind_of DRILL: prints what the drill needs, as Muster reads it: lab, nodes, k3s, patroni or cloudnative-pg.
 kind_of() {
-    case $1 in
-        k3s-* | patroni-* | cnpg-*) echo cluster ;;
+    case $("$muster" drills show "$1" -o json | tr -d ' \n') in
+        *'"cloudnative-pg"'*'"needs":"manager"'*) echo cloudnative-pg ;;
+        *'"needs":"manager"'*) echo patroni ;;
+        *'"needs":"k3s'*) echo k3s ;;
+        *'"store":"nodes"'* | *'"store":"raft-nodes"'*) echo nodes ;;
         *) echo lab ;;
     esac
 }
@@ -85,12 +88,11 @@ if [ "$failed" = 0 ]; then
     [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/*.yaml
     for each; do
         each=$(basename "$each" .yaml)
-        [ "$(kind_of "$each")" = "$kind" ] || continue
-        case $each in
-            patroni-*) managed_drill "$each" MUSTER_TEST_PATRONI "${MUSTER_TEST_PATRONI:-}" ;;
-            cnpg-*) managed_drill "$each" MUSTER_TEST_CNPG "${MUSTER_TEST_CNPG:-}" ;;
-            node-* | dynamo-*) program_drill "$each" ;;
-            *) drill "$each" ;;
+        case $kind,$(kind_of "$each") in
+            cluster,patroni) managed_drill "$each" MUSTER_TEST_PATRONI "${MUSTER_TEST_PATRONI:-}" ;;
+            cluster,cloudnative-pg) managed_drill "$each" MUSTER_TEST_CNPG "${MUSTER_TEST_CNPG:-}" ;;
+            lab,nodes) program_drill "$each" ;;
+            cluster,k3s | lab,lab) drill "$each" ;;
         esac
     done
     check "the $kind is healthy after its drills" within 180 succeeds status ${on_site:+"$on_site"}

@@ -1,14 +1,27 @@
 package muster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import muster.catalog.DrillReader;
+import muster.engine.drill.Drill;
+import muster.pages.decision.RunOptions;
+import muster.pages.runbook.SiteKind;
+import muster.sites.DrillGroup;
+import muster.sites.SiteDrills;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The list of drills and its filters. */
 class DrillsCommandTest {
@@ -43,6 +56,41 @@ class DrillsCommandTest {
         assertThat(names("--site", "lab"))
                 .contains("etcd-leader-kill", "postgres-failover")
                 .doesNotContain("patroni-switchover", "k3s-server-kill", "k3s-server-reboot", "k3s-node-loss");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"k3s-server-reboot", "k3s-node-loss", "k3s-server-kill", "patroni-switchover", "etcd-leader-kill"
+            })
+    void copyUnderAnotherName_needsTheSameSite(String name) throws Exception {
+        Drill original = copy(name, name, text -> text);
+        Drill copy = copy(name, "mine", text -> text);
+
+        assertThat(copy.needs()).isEqualTo(original.needs());
+        assertThat(DrillGroup.of(copy)).isEqualTo(DrillGroup.of(original));
+        assertThat(SiteKind.of(copy)).isEqualTo(SiteKind.of(original));
+        assertThat(RunOptions.all(copy).toString().replace("run mine", "run " + name))
+                .isEqualTo(RunOptions.all(original).toString());
+    }
+
+    @Test
+    void drillWithoutNeeds_needsK3sByItsName_butStillRunsInTheLab() throws Exception {
+        Drill named = copy("etcd-leader-kill", "k3s-mine", text -> text);
+        Drill declared = copy("etcd-leader-kill", "mine", text -> text + "needs: k3s\n");
+
+        assertThat(List.of(named, declared)).map(DrillGroup::of).containsOnly(DrillGroup.k3s);
+        assertThat(DrillGroup.of(copy("etcd-leader-kill", "k3s-mine", text -> text + "needs: any\n")))
+                .isEqualTo(DrillGroup.etcd);
+        assertThatNoException().isThrownBy(() -> SiteDrills.requireLab("run", named));
+        assertThatThrownBy(() -> SiteDrills.requireLab("run", declared))
+                .hasMessageContaining("mine needs a K3s cluster");
+        assertThatThrownBy(() -> copy("node-kv", "mine", text -> text + "needs: k3s\n"))
+                .hasMessageContaining("remove needs");
+    }
+
+    private Drill copy(String shipped, String name, UnaryOperator<String> change) throws IOException {
+        String text = Files.readString(Path.of("../drills/catalog", shipped + ".yaml"));
+        return DrillReader.ofText(name, change.apply(text)).drill();
     }
 
     @Test

@@ -91,7 +91,8 @@ final class DecisionSyntax {
                     values.get(GUARANTEE),
                     values.get(DRAWBACK),
                     values.get(RPO),
-                    values.get(VARIANT))));
+                    values.get(VARIANT),
+                    false)));
     private static final Field<List<LocatedValue<DecisionOption>>> OPTIONS =
             new Field<>("options", "The options that drills measure.", new ListShape<>("option", OPTION));
 

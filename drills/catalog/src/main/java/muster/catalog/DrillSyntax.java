@@ -65,6 +65,19 @@ final class DrillSyntax {
                                     kind -> new Keyword.WithoutValue<>(kind.id(), kind.summary(), kind.id()))
                             .toList()));
 
+    private static final Field<Optional<StoreKind.Needs>> NEEDS = new Field<>(
+            "needs",
+            "Site that the drill needs beyond its store.",
+            new Choice<>(
+                    "site",
+                    List.of(
+                            new Keyword.WithoutValue<>("k3s", "A K3s cluster.", Optional.of(StoreKind.Needs.K3S)),
+                            new Keyword.WithoutValue<>(
+                                    "any",
+                                    "Any site that has the store and supports the faults.",
+                                    Optional.of(StoreKind.Needs.ANY)))),
+            Optional.of(Optional.empty()));
+
     private static final Field<List<LocatedValue<String>>> ALSO_OBSERVE = new Field<>(
             "also-observe",
             "Other stores on the same nodes to measure too, each under a small load.",
@@ -109,7 +122,18 @@ final class DrillSyntax {
 
     /** The fields of a drill. The result is a function of the drill's name, which comes from the file's name. */
     static final Fields<Function<String, Drill>> SHAPE = new Fields<>(
-            List.of(TITLE, BELIEVES, TEACHES, STORE, ALSO_OBSERVE, WORKLOAD, TIMELINE, EXPECT, DECISION, RUNBOOK),
+            List.of(
+                    TITLE,
+                    BELIEVES,
+                    TEACHES,
+                    STORE,
+                    NEEDS,
+                    ALSO_OBSERVE,
+                    WORKLOAD,
+                    TIMELINE,
+                    EXPECT,
+                    DECISION,
+                    RUNBOOK),
             DrillSyntax::make);
 
     private DrillSyntax() {}
@@ -127,6 +151,7 @@ final class DrillSyntax {
                 || !expectFits
                 || !workloadFits
                 || !alsoObserveFits(values)
+                || !needsFits(values)
                 || !runbookFits(values)) {
             return Optional.empty();
         }
@@ -143,7 +168,20 @@ final class DrillSyntax {
                 plain(values.get(ALSO_OBSERVE)),
                 values.get(DECISION)
                         .orElseGet(() -> DrillDecision.acceptance(values.get(TITLE)))
-                        .measuredBy(name)));
+                        .measuredBy(name),
+                values.get(NEEDS)
+                        .orElse(
+                                name.startsWith("k3s-") && !kind(values).labOnly()
+                                        ? StoreKind.Needs.K3S_BY_NAME
+                                        : StoreKind.Needs.ANY)));
+    }
+
+    private static boolean needsFits(FieldValues values) {
+        if (kind(values).labOnly() && values.get(NEEDS).equals(Optional.of(StoreKind.Needs.K3S))) {
+            values.refuse(values.position(NEEDS), "%s run only in the lab: remove needs".formatted(values.get(STORE)));
+            return false;
+        }
+        return true;
     }
 
     private static boolean runbookFits(FieldValues values) {

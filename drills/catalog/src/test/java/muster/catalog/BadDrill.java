@@ -120,7 +120,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "store: etcd",
                         "store: etcd\ncolour: red",
                         "5:1: unknown key \"colour\"; valid here: title, believes, teaches, store,"
-                                + " also-observe, workload, timeline, expect, decision, runbook"),
+                                + " needs, also-observe, workload, timeline, expect, decision, runbook"),
                 both("keys: 4, ", "", "5:11: the key \"keys\" is missing; expected a whole number from 1 to 1024"),
                 both(
                         "clients: 3, rate: 100/s",

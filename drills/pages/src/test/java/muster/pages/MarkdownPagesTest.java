@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
+import muster.engine.history.StoreKind;
 import muster.engine.report.Report;
 import muster.pages.markup.Markdown;
 import muster.pages.view.Attachments;
@@ -103,7 +104,8 @@ class MarkdownPagesTest {
                 drill.expect(),
                 drill.runbook(),
                 drill.secondaryStores(),
-                decision);
+                decision,
+                StoreKind.Needs.ANY);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package muster.sites;
 
 import muster.engine.drill.Drill;
+import muster.engine.history.StoreKind;
 
 /** The store or cluster that a drill breaks, with the names for the command line. The list of drills has a section for each. */
 public enum DrillGroup {
@@ -8,8 +9,6 @@ public enum DrillGroup {
     postgres("PostgreSQL"),
     k3s("K3s"),
     nodes("Your own program");
-
-    private static final String K3S_NAME = "k3s-";
 
     private final String title;
 
@@ -21,15 +20,9 @@ public enum DrillGroup {
         return title;
     }
 
-    /**
-     * Returns the group of a drill. It is K3s if the drill's name begins with {@code k3s-} or if only K3s has the drill's store. Otherwise,
-     * it is the store's service.
-     */
+    /** Returns the group of a drill: K3s if it needs K3s, and otherwise its store's service. */
     public static DrillGroup of(Drill drill) {
-        if (drill.onProgram()) {
-            return nodes;
-        }
-        if (drill.name().startsWith(K3S_NAME)) {
+        if (drill.needs() == StoreKind.Needs.K3S || drill.needs() == StoreKind.Needs.K3S_BY_NAME) {
             return k3s;
         }
         return switch (drill.kind().service()) {

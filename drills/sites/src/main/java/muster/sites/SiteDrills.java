@@ -104,6 +104,7 @@ public final class SiteDrills {
 
     private static boolean runsInLab(Drill drill) {
         return LabService.of(drill.store()).isPresent()
+                && drill.needs() != StoreKind.Needs.K3S
                 && drill.secondaryStores().isEmpty()
                 && runsOn(drill, lab(drill));
     }

@@ -13,12 +13,14 @@ import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
+import muster.engine.drill.DrillDecision;
 import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.fault.NodeReboot;
 import muster.engine.history.StateFolder;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ShellOnlyAccess;
@@ -68,7 +70,7 @@ class SoleServerClusterTest {
                 "status":{"addresses":[{"type":"InternalIP","address":"127.0.0.9"}],"conditions":[]}}""".formatted(name, labels);
     }
 
-    private OpenCluster open(String drill) throws InterruptedException {
+    private OpenCluster open(StoreKind.Needs needs) throws InterruptedException {
         api.nodes(node("n1", "\"node-role.kubernetes.io/control-plane\":\"true\""), node("a1", ""));
         api.leases("kube-system");
         api.leases("kube-node-lease");
@@ -79,13 +81,13 @@ class SoleServerClusterTest {
             assertThat(SoleServerCluster.is(snapshot)).isTrue();
             SiteContext context = new SiteContext(new StateFolder(folder), Map.of(), ManualStep.unattended());
             return new SoleServerCluster(context, cluster, snapshot, access)
-                    .open("etcd", FaultPolicy.inspecting(), reboot(drill));
+                    .open("etcd", FaultPolicy.inspecting(), reboot(needs));
         }
     }
 
-    private static Drill reboot(String name) {
+    private static Drill reboot(StoreKind.Needs needs) {
         return new Drill(
-                name,
+                "a-reboot",
                 "A drill",
                 "Something.",
                 List.of(),
@@ -93,12 +95,15 @@ class SoleServerClusterTest {
                 new LoadSettings(3, 20, 4, 50, 0, Duration.ofSeconds(1)),
                 List.of(new Step.Inject(new NodeReboot(), new Target.Leader(), Duration.ofSeconds(5), List.of())),
                 List.of(),
-                new Runbook("s", "f", "d", "v"));
+                new Runbook("s", "f", "d", "v"),
+                List.of(),
+                DrillDecision.acceptance("A drill"),
+                needs);
     }
 
     @Test
     void drillOnTheServer_writesThroughTheApiAndNeedsNoSnapshot() throws InterruptedException {
-        try (OpenCluster cluster = open("k3s-server-reboot")) {
+        try (OpenCluster cluster = open(StoreKind.Needs.K3S)) {
             assertThat(cluster.store().name()).isEqualTo("kubernetes");
             assertThat(cluster.site().nodes()).containsExactly("n1");
             assertThat(cluster.site()
@@ -112,6 +117,6 @@ class SoleServerClusterTest {
 
     @Test
     void drillOnEtcd_isRefused() {
-        assertThatThrownBy(() -> open("etcd-reboot")).satisfies(error(SiteError.NO_EMBEDDED_ETCD));
+        assertThatThrownBy(() -> open(StoreKind.Needs.ANY)).satisfies(error(SiteError.NO_EMBEDDED_ETCD));
     }
 }

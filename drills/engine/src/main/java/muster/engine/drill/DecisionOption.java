@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
  * @param drawback what it costs; empty if the drill does not say
  * @param mayLoseWrites true if it can lose acknowledged writes by design, so that a run without a loss was luck
  * @param variant the variant of the drill's workload that measures it; empty if the whole run does
+ * @param onCluster true if only the drill that has this decision measures it, and that drill needs a cluster
  */
 public record DecisionOption(
         String name,
@@ -25,7 +26,8 @@ public record DecisionOption(
         String guarantee,
         String drawback,
         boolean mayLoseWrites,
-        String variant) {
+        String variant,
+        boolean onCluster) {
 
     /** Creates an option that a whole run measures. */
     public DecisionOption(
@@ -37,7 +39,7 @@ public record DecisionOption(
             String guarantee,
             String drawback,
             boolean mayLoseWrites) {
-        this(name, drills, members, timers, synchronousCommit, guarantee, drawback, mayLoseWrites, "");
+        this(name, drills, members, timers, synchronousCommit, guarantee, drawback, mayLoseWrites, "", false);
     }
 
     public DecisionOption {
@@ -49,9 +51,18 @@ public record DecisionOption(
         this(name, drills, members, timers, synchronousCommit, "", "", false);
     }
 
-    DecisionOption measuredBy(String drill) {
+    DecisionOption measuredBy(String drill, boolean needsCluster) {
         return new DecisionOption(
-                name, List.of(drill), members, timers, synchronousCommit, guarantee, drawback, mayLoseWrites, variant);
+                name,
+                List.of(drill),
+                members,
+                timers,
+                synchronousCommit,
+                guarantee,
+                drawback,
+                mayLoseWrites,
+                variant,
+                needsCluster);
     }
 
     DecisionOption with(UnaryOperator<String> change) {
@@ -64,6 +75,7 @@ public record DecisionOption(
                 guarantee.isEmpty() ? "" : change.apply(guarantee),
                 drawback.isEmpty() ? "" : change.apply(drawback),
                 mayLoseWrites,
-                variant);
+                variant,
+                onCluster);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.check.Check;
+import muster.engine.fault.RequestedSwitchover;
 import muster.engine.history.StoreKind;
 import muster.engine.json.DeprecatedField;
 import muster.engine.workload.Workload;
@@ -24,6 +25,7 @@ import muster.engine.workload.Workload;
  * @param runbook what an operator does when the same failure happens in production
  * @param secondaryStores the names of the secondary stores on the same nodes to observe
  * @param decision the decision that a run supports with figures
+ * @param needs the site that it needs. It also follows from the store and from a switchover
  */
 public record Drill(
         String name,
@@ -36,13 +38,25 @@ public record Drill(
         List<Check> expect,
         Runbook runbook,
         List<String> secondaryStores,
-        DrillDecision decision) {
+        DrillDecision decision,
+        StoreKind.Needs needs) {
 
     public Drill {
         teaches = List.copyOf(teaches);
         timeline = List.copyOf(timeline);
         expect = List.copyOf(expect);
         secondaryStores = List.copyOf(secondaryStores);
+        if (StoreKind.of(store).needs() != StoreKind.Needs.ANY) {
+            needs = StoreKind.of(store).needs();
+        } else if (needs == StoreKind.Needs.ANY
+                && Step.flatten(timeline)
+                        .anyMatch(step ->
+                                step instanceof Step.Inject inject && inject.fault() instanceof RequestedSwitchover)) {
+            needs = StoreKind.Needs.MANAGER;
+        }
+        if (needs != StoreKind.Needs.ANY) {
+            decision = decision.measuredBy(name, true);
+        }
     }
 
     /** Creates a drill without secondary stores that names no decision. */
@@ -67,7 +81,8 @@ public record Drill(
                 expect,
                 runbook,
                 List.of(),
-                DrillDecision.acceptance(title).measuredBy(name));
+                DrillDecision.acceptance(title).measuredBy(name),
+                StoreKind.Needs.ANY);
     }
 
     /** The kind of its store. */

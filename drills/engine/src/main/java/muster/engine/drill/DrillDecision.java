@@ -58,10 +58,17 @@ public record DrillDecision(
 
     /** Returns a copy in which options that name no drill are measured by this one. */
     public DrillDecision measuredBy(String drill) {
+        return measuredBy(drill, false);
+    }
+
+    DrillDecision measuredBy(String drill, boolean needsCluster) {
         return new DrillDecision(
                 question,
                 options.stream()
-                        .map(option -> option.drills().isEmpty() ? option.measuredBy(drill) : option)
+                        .map(option ->
+                                option.drills().isEmpty() || option.drills().equals(List.of(drill))
+                                        ? option.measuredBy(drill, needsCluster)
+                                        : option)
                         .toList(),
                 tradeOff,
                 failures,

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import muster.engine.history.StoreKind;
 import muster.engine.workload.CallMix;
 import muster.engine.workload.InsertWorkload;
 
@@ -94,7 +95,8 @@ public enum Observation {
                 List.of(),
                 RUNBOOK,
                 secondaryStores,
-                DrillDecision.acceptance(name).measuredBy(id));
+                DrillDecision.acceptance(name).measuredBy(id),
+                StoreKind.Needs.ANY);
     }
 
     private LoadSettings workload() {

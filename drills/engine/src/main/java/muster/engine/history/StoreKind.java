@@ -1,5 +1,6 @@
 package muster.engine.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Set;
 
 /**
@@ -116,6 +117,20 @@ public enum StoreKind {
         NONE
     }
 
+    /** The site that a drill needs beyond its store. */
+    public enum Needs {
+        /** Any site that has the store and supports the faults. */
+        ANY,
+        /** A K3s cluster. */
+        @JsonProperty("k3s")
+        K3S,
+        /** A K3s cluster, by nothing but the name of a drill that does not say. The lab runs such a drill if it can, as it always did. */
+        @JsonProperty("k3s-by-name")
+        K3S_BY_NAME,
+        /** PostgreSQL in pods under a manager, such as Patroni or CloudNativePG. */
+        MANAGER
+    }
+
     /** How a store gets its leader. */
     public enum Leader {
         /** A majority of the members elects it. */
@@ -201,6 +216,11 @@ public enum StoreKind {
 
     public Service service() {
         return service;
+    }
+
+    /** What each drill of this store needs. */
+    public Needs needs() {
+        return service == Service.NONE ? Needs.K3S : Needs.ANY;
     }
 
     public Leader leader() {

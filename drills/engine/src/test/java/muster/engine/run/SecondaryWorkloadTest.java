@@ -121,7 +121,8 @@ class SecondaryWorkloadTest {
                 usual.expect(),
                 usual.runbook(),
                 List.of("etcd"),
-                usual.decision());
+                usual.decision(),
+                usual.needs());
         ClusterStateSource nodes = deadline -> {
             Map<String, String> seen = new LinkedHashMap<>();
             seen.put("node n1", ready.get() ? "Ready" : "NotReady");

@@ -90,12 +90,12 @@ record MeasuredOption(
     static boolean inUsualLab(DecisionOption option) {
         return option.members() == 0
                 && option.timers().isEmpty()
-                && option.drills().stream().anyMatch(drill -> !needsCluster(drill));
+                && option.drills().stream().anyMatch(drill -> !needsCluster(option, drill));
     }
 
-    /** A decision knows its other drills only by name. */
-    private static boolean needsCluster(String drill) {
-        return CLUSTERS_ONLY.contains(drill.split("-", 2)[0]);
+    /** A decision knows what its own drill needs, and its other drills only by name. */
+    private static boolean needsCluster(DecisionOption option, String drill) {
+        return option.onCluster() || CLUSTERS_ONLY.contains(drill.split("-", 2)[0]);
     }
 
     private static boolean fits(DecisionOption option, RunFacts facts) {
@@ -148,14 +148,14 @@ record MeasuredOption(
             return Suggestion.of("%s --timers %s", run, option.timers());
         }
         if (option.members() > 0) {
-            return switch (needsCluster(drill) ? StoreKind.Service.NONE : store.service()) {
+            return switch (needsCluster(option, drill) ? StoreKind.Service.NONE : store.service()) {
                 case ETCD -> Suggestion.of("%s --etcd %d", run, option.members());
                 case POSTGRES -> Suggestion.of("%s --postgres %d", run, option.members());
                 case NODES -> Suggestion.of("%s --nodes %d", run, option.members());
                 case NONE -> Suggestion.of("%s --site NAME", run);
             };
         }
-        if (site.equals("lab") && needsCluster(drill)) {
+        if (site.equals("lab") && needsCluster(option, drill)) {
             return Suggestion.of("%s --site NAME", run);
         }
         return site.equals("lab") ? run : Suggestion.of("%s --site %s", run, site);

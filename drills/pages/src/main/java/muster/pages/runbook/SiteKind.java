@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.Set;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostPostgresDrill;
-import muster.engine.fault.RequestedSwitchover;
 import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 
@@ -22,7 +21,7 @@ public enum SiteKind {
         if (drill.kind().labOnly()) {
             return lab;
         }
-        return drill.kind() == StoreKind.POSTGRES && !needsKubernetes(drill) ? hosts : k3s;
+        return drill.kind() == StoreKind.POSTGRES && drill.needs() == StoreKind.Needs.ANY ? hosts : k3s;
     }
 
     /** Returns the kinds of site on which a drill's failure can happen. */
@@ -30,19 +29,12 @@ public enum SiteKind {
         if (drill.kind().labOnly()) {
             return EnumSet.of(lab);
         }
-        return needsKubernetes(drill) ? EnumSet.of(k3s) : EnumSet.allOf(SiteKind.class);
+        return drill.needs() != StoreKind.Needs.ANY ? EnumSet.of(k3s) : EnumSet.allOf(SiteKind.class);
     }
 
     /** Returns the kind of site on which a run took place. */
     public static SiteKind ofRun(Drill drill, Findings findings) {
         return findings.facts().site().equals(lab.name()) ? lab : defaultFor(drill);
-    }
-
-    /** Returns whether a drill can run only in Kubernetes. */
-    private static boolean needsKubernetes(Drill drill) {
-        return drill.kind().service() == StoreKind.Service.NONE
-                || drill.name().startsWith("k3s-")
-                || drill.injects().stream().anyMatch(inject -> inject.fault() instanceof RequestedSwitchover);
     }
 
     /** Describes the servers of this kind that a drill breaks. */

@@ -42,7 +42,8 @@ public record SharedRun(RunFolder folder, Drill drill, String text, boolean publ
                 drill.expect(),
                 drill.runbook().with(change),
                 drill.secondaryStores(),
-                drill.decision().with(change));
+                drill.decision().with(change),
+                drill.needs());
         return new SharedRun(folder, changed, change.apply(text), false, recovered);
     }
 }

@@ -42,7 +42,7 @@ class MeasuredOptionTest {
     @Test
     void undecidedVariant_isShownWithItsReasonAndWithoutACount() throws IOException {
         List<DecisionOption> options = Stream.of("wrong", "right")
-                .map(variant -> new DecisionOption(variant, List.of(), 0, "", "", "", "", false, variant))
+                .map(variant -> new DecisionOption(variant, List.of(), 0, "", "", "", "", false, variant, false))
                 .toList();
         DrillDecision decision = new DrillDecision("Which?", options).measuredBy("etcd-leader-kill");
         String variants = Json.write(new VariantComparison(
