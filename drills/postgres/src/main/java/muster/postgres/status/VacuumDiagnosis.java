@@ -60,8 +60,12 @@ record VacuumDiagnosis(ServerSteps steps, FindingList findings) {
                 .findFirst();
         holder.ifPresent(each -> findings.add(
                 kind,
-                "at %s, %s %s vacuum back: it needs a transaction ID of age %d"
-                        .formatted(server, each.describe(), oldest.multixact() ? "may hold" : "holds", each.age()),
+                "at %s, %s %s: it needs a transaction ID of age %d"
+                        .formatted(
+                                server,
+                                each.describe(),
+                                oldest.multixact() ? "may hold vacuum back" : "holds vacuum back",
+                                each.age()),
                 steps.release(each)));
         List<Suggestion> vacuums = old.stream()
                 .filter(DatabaseAge::connectable)
