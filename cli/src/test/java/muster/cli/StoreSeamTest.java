@@ -96,6 +96,20 @@ class StoreSeamTest {
     }
 
     @Test
+    void engine_namesNoProductOutsideStoreKind() throws IOException {
+        Pattern product = Pattern.compile("(?i)etcd|postgres|psql|k3s|k8s|kubernetes|kubectl|patroni|cnpg|cloudnative");
+        Pattern comment = Pattern.compile("\\s*(/?\\*|//)");
+        try (Stream<Path> files = Files.walk(Path.of("../drills/engine/src/main/java"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("StoreKind.java")))
+                    .hasSizeGreaterThan(150)
+                    .allSatisfy(file -> assertThat(Files.readAllLines(file))
+                            .as("%s: ask StoreKind", file)
+                            .filteredOn(line -> !comment.matcher(line).lookingAt())
+                            .noneMatch(product.asPredicate()));
+        }
+    }
+
+    @Test
     void sources_tellNoStoreByItsName() throws IOException {
         List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of(".."))) {

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
 import muster.engine.history.Folders;
+import muster.engine.history.StoreKind;
 
 /**
  * The paths of a lab's files.
@@ -223,7 +223,7 @@ public record LabFolder(Path path) {
                 copy(resource, path.resolve(resource));
             }
             copy("server-env-lab.sh", path.resolve("server-env.sh"));
-            for (Map<String, String> scripts : List.of(ServerScripts.files(), EtcdScripts.files())) {
+            for (Map<String, String> scripts : List.of(ServerScripts.files(), ServerScripts.of(StoreKind.ETCD))) {
                 for (Map.Entry<String, String> script : scripts.entrySet()) {
                     Files.writeString(path.resolve(script.getKey()), script.getValue());
                 }

@@ -8,7 +8,6 @@ import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 
@@ -60,7 +59,8 @@ final class LabServerFaults {
                     ResolvedFault.PartNode _,
                     ResolvedFault.Switchover _,
                     ResolvedFault.ByHand _,
-                    ResolvedFault.FillQuota _ -> throw FaultSupport.LAB_POSTGRES.refusal(fault);
+                    ResolvedFault.FillQuota _ ->
+                throw LabService.POSTGRES.faults().refusal(fault);
         };
     }
 

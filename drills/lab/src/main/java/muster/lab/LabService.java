@@ -8,11 +8,23 @@ import muster.engine.history.StoreKind;
 
 /** What runs on the machines of a lab. Each service has its own names and addresses for its members. */
 public enum LabService {
-    ETCD("m", 1, 0, "etcd", FaultSupport.LAB_ETCD),
-    POSTGRES("p", 1, 20, "PostgreSQL", FaultSupport.LAB_POSTGRES),
+    ETCD("m", 1, 0, "etcd", FaultSupport.of("etcd in the lab", StoreKind.ETCD, "lose-data", "quota-full", "disk-full")),
+    POSTGRES(
+            "p",
+            1,
+            20,
+            "PostgreSQL",
+            FaultSupport.of(
+                    "PostgreSQL in the lab",
+                    StoreKind.POSTGRES,
+                    "lose-data",
+                    "disk-full",
+                    "settings",
+                    "clock-jump",
+                    "second-primary")),
 
     /** Empty machines, on which each drill starts the user's program. Programs compute with their names, which start at n0. */
-    NODES("n", 0, 110, "nodes for a program", FaultSupport.LAB_NODES);
+    NODES("n", 0, 110, "nodes for a program", FaultSupport.of("a program in the lab", StoreKind.NODES));
 
     private static final int MOST_MEMBERS = 25;
 
@@ -20,6 +32,8 @@ public enum LabService {
     private final int firstNumber;
     private final int addressOffset;
     private final String title;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Its list and its map are immutable.
     private final FaultSupport faults;
 
     LabService(String prefix, int firstNumber, int addressOffset, String title, FaultSupport faults) {

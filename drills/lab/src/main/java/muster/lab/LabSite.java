@@ -15,7 +15,6 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.StoreKind;
@@ -216,7 +215,7 @@ public final class LabSite implements Site {
                         LabError.CLIENTS_NOT_CUT.with(member.name()), "write peers in that step of the drill");
             case ResolvedFault.Impair impair -> filters.impair(impair, others(member));
             case ResolvedFault.Cut cut -> filters.cut(cut);
-            default -> throw FaultSupport.LAB_NODES.refusal(fault);
+            default -> throw LabService.NODES.faults().refusal(fault);
         };
     }
 
@@ -255,7 +254,7 @@ public final class LabSite implements Site {
                     ResolvedFault.Switchover _,
                     ResolvedFault.ByHand _,
                     ResolvedFault.SecondPrimary _,
-                    ResolvedFault.ClockJump _ -> throw FaultSupport.LAB_ETCD.refusal(fault);
+                    ResolvedFault.ClockJump _ -> throw LabService.ETCD.faults().refusal(fault);
         };
     }
 

@@ -14,7 +14,6 @@ import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
@@ -200,6 +199,6 @@ final class LabSiteTest extends SiteContract {
 
     @Test
     void refusals_matchTheSupportTable() throws ReflectiveOperationException {
-        SampleFaults.assertSupport(site(), FaultSupport.LAB_ETCD);
+        SampleFaults.assertSupport(site(), LabService.ETCD.faults());
     }
 }

@@ -8,7 +8,6 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import org.junit.jupiter.api.AfterAll;
@@ -79,6 +78,6 @@ final class ServerSiteTest extends SiteContract {
 
     @Test
     void refusals_matchTheSupportTable() throws ReflectiveOperationException {
-        SampleFaults.assertSupport(site(), FaultSupport.LAB_POSTGRES);
+        SampleFaults.assertSupport(site(), LabService.POSTGRES.faults());
     }
 }

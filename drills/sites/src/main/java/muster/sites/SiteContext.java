@@ -31,7 +31,7 @@ import muster.sites.registry.SiteRegistry;
 public record SiteContext(StateFolder state, Map<String, String> environment, ManualStep person) {
 
     /** The site name of the K3s lab. Operators cannot add a site with this name. */
-    public static final String K3S_LAB = "lab-k3s";
+    public static final String K3S_LAB = StoreKind.CLUSTER_LAB;
 
     /** The launcher sets this variable for processes that it starts in the lab's network. */
     private static final String INSIDE_LAB = "MUSTER_INSIDE_LAB";
@@ -54,7 +54,7 @@ public record SiteContext(StateFolder state, Map<String, String> environment, Ma
 
     /** Returns the K3s lab of this state directory; empty if it is not up. */
     public Optional<K3sLab> k3sLab() {
-        return K3sLab.find(state.k3sLab());
+        return K3sLab.find(state.clusterLab());
     }
 
     /** True if a site was a K3s lab that no longer exists. Its faults disappeared with it. */

@@ -6,10 +6,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.drill.HostPostgresDrill;
+import muster.engine.drill.HostFailoverDrill;
 import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
 import muster.engine.history.StoreKind;
+import muster.kubernetes.site.ServerSupport;
 import muster.lab.LabService;
 import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
@@ -95,11 +96,11 @@ public final class SiteDrills {
     private static Stream<FaultSupport> serverKinds(SiteEntry site) {
         PlainHosts hosts = site.hosts();
         if (hosts == null) {
-            return Stream.of(FaultSupport.K3S_SERVER, FaultSupport.POD, FaultSupport.MANAGED_POD);
+            return Stream.of(ServerSupport.K3S_SERVER, ServerSupport.POD, ServerSupport.MANAGED_POD);
         }
         return Stream.concat(
-                hosts.etcd().stream().map(_ -> FaultSupport.HOST_ETCD),
-                hosts.postgres().stream().map(_ -> FaultSupport.HOST_POSTGRES));
+                hosts.etcd().stream().map(_ -> ServerSupport.HOST_ETCD),
+                hosts.postgres().stream().map(_ -> ServerSupport.HOST_POSTGRES));
     }
 
     private static boolean runsInLab(Drill drill) {
@@ -118,15 +119,15 @@ public final class SiteDrills {
             return false;
         }
         return drill.kind() == StoreKind.POSTGRES
-                ? runsOn(drill, FaultSupport.POD) || runsOn(drill, FaultSupport.MANAGED_POD)
-                : runsOn(drill, FaultSupport.K3S_SERVER);
+                ? runsOn(drill, ServerSupport.POD) || runsOn(drill, ServerSupport.MANAGED_POD)
+                : runsOn(drill, ServerSupport.K3S_SERVER);
     }
 
     private static boolean runsOnHosts(Drill drill, PlainHosts hosts) {
         return switch (DrillGroup.of(drill)) {
-            case etcd -> !hosts.etcd().isEmpty() && runsOn(drill, FaultSupport.HOST_ETCD);
+            case etcd -> !hosts.etcd().isEmpty() && runsOn(drill, ServerSupport.HOST_ETCD);
             case postgres ->
-                !hosts.postgres().isEmpty() && HostPostgresDrill.obstacle(drill).isEmpty();
+                !hosts.postgres().isEmpty() && HostFailoverDrill.obstacle(drill).isEmpty();
             case k3s, nodes -> false;
         };
     }

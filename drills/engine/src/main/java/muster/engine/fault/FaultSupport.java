@@ -1,5 +1,6 @@
 package muster.engine.fault;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,49 +8,35 @@ import java.util.stream.Stream;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.history.StoreKind;
 
 /**
- * The faults that each kind of server supports, and why it lacks the others. It contacts no server, so the list of drills, {@code site allow},
+ * The faults that one kind of server supports, and why it lacks the others. It contacts no server, so the list of drills, {@code site allow},
  * {@code plan} and {@code run} get the same answer, also before a lab is started. A site may still refuse a supported fault in its present state.
+ *
+ * @param server the kind of server, in a sentence
+ * @param faults the ids of the supported faults
+ * @param reasons why a fault is not supported, by its id
  */
-public enum FaultSupport {
-    /** An etcd member of the lab. */
-    LAB_ETCD("etcd in the lab", "lose-data", "quota-full", "disk-full"),
-    /** A PostgreSQL server of the lab. */
-    LAB_POSTGRES("PostgreSQL in the lab", "lose-data", "disk-full", "settings", "clock-jump", "second-primary"),
-    /** A node of the lab with the user's own program. */
-    LAB_NODES("a program in the lab"),
+public record FaultSupport(String server, List<String> faults, Map<String, String> reasons) {
 
-    /** A K3s server with its etcd member. */
-    K3S_SERVER("a K3s server", "lose-data", "lose-disk", "quota-full", "disk-full", "reboot", "power-cut"),
-    /** PostgreSQL in a pod without a manager. */
-    POD("PostgreSQL in a pod", "lose-data", "settings", "node-loss", "node-partition"),
-    /** PostgreSQL under Patroni or CloudNativePG, which would work against any fault but a switchover. */
-    MANAGED_POD("managed PostgreSQL", "switchover"),
-    /** etcd as a systemd unit. */
-    HOST_ETCD("etcd on plain hosts", "reboot", "power-cut"),
-    /** PostgreSQL as a systemd unit. */
-    HOST_POSTGRES("PostgreSQL on plain hosts");
-
-    private static final List<String> PROCESS_AND_NETWORK =
-            List.of("kill", "stop", "pause", "isolate", "cut", "delay", "loss");
-
-    private final String server;
-
-    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-    private final List<String> additional;
-
-    FaultSupport(String server, String... additional) {
-        this.server = server;
-        this.additional = List.of(additional);
+    /** Returns a kind of server that supports the faults of processes and of the network, and the additional ones. */
+    public static FaultSupport of(String server, StoreKind store, String... additional) {
+        Stream<String> usual = Stream.of("kill", "stop", "pause", "isolate", "cut", "delay", "loss");
+        return new FaultSupport(
+                server, Stream.concat(usual, Stream.of(additional)).toList(), store.impossibleFaults());
     }
 
-    /** Returns the ids of the supported faults. */
-    public List<String> faults() {
-        return this == MANAGED_POD
-                ? additional
-                : Stream.concat(PROCESS_AND_NETWORK.stream(), additional.stream())
-                        .toList();
+    /** Returns the servers of a store as units of systemd. */
+    public static FaultSupport onPlainHosts(StoreKind store, String... additional) {
+        return of(store.product() + " on plain hosts", store, additional);
+    }
+
+    /** Returns a copy that says why it lacks a fault. */
+    public FaultSupport lacking(String fault, String reason) {
+        Map<String, String> all = new HashMap<>(reasons);
+        all.put(fault, reason);
+        return new FaultSupport(server, faults, Map.copyOf(all));
     }
 
     /** True if a drill can inject the fault. */
@@ -72,30 +59,6 @@ public enum FaultSupport {
     }
 
     private String reason(String fault) {
-        return reasons().getOrDefault(fault, "%s supports only %s".formatted(server, String.join(", ", faults())));
-    }
-
-    private Map<String, String> reasons() {
-        String noQuota = "PostgreSQL has no space quota";
-        String noManager = "no manager such as Patroni runs these servers; the drill postgres-switchover needs none";
-        return switch (this) {
-            case LAB_ETCD, K3S_SERVER, HOST_ETCD ->
-                Map.of(
-                        "settings", "etcd cannot change its settings while it runs",
-                        "clock-jump",
-                                "etcd reads the time directly from the kernel, so libfaketime cannot shift its clock",
-                        "switchover", "etcd transfers its leadership itself when it stops; use the fault stop",
-                        "disk-full", "other data may share the disk of its database, and would run out of space too");
-            case LAB_POSTGRES, HOST_POSTGRES -> Map.of("quota-full", noQuota);
-            case POD ->
-                Map.of(
-                        "quota-full", noQuota,
-                        "switchover", noManager,
-                        "reboot", "a pod cannot reboot; k3s-server-reboot restarts its node",
-                        "disk-full",
-                                "its volume may share a file system with the kubelet, which would evict pods when it is full",
-                        "clock-jump", "a container has its node's clock");
-            case MANAGED_POD, LAB_NODES -> Map.of();
-        };
+        return reasons.getOrDefault(fault, "%s supports only %s".formatted(server, String.join(", ", faults())));
     }
 }

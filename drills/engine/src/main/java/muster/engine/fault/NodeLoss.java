@@ -30,11 +30,11 @@ public record NodeLoss() implements Fault {
 
     @Override
     public String effectText() {
-        return "its node fails: it sends no packets, and its K3s server and all its containers are killed (SIGKILL)";
+        return "its node fails: it sends no packets, and its server process and all its containers are killed (SIGKILL)";
     }
 
     @Override
     public String recoveryText() {
-        return "the packet filter is deleted and the K3s server started, whose kubelet starts the containers again";
+        return "the packet filter is deleted and the server process started, whose kubelet starts the containers again";
     }
 }

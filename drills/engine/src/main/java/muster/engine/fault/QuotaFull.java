@@ -31,7 +31,7 @@ public record QuotaFull() implements Fault {
 
     @Override
     public String effectText() {
-        return "large values are written through it until etcd's quota is full and every member refuses writes";
+        return "large values are written through it until the space quota is full and every member refuses writes";
     }
 
     @Override

@@ -31,7 +31,7 @@ public record RequestedSwitchover() implements Fault {
 
     @Override
     public String effectText() {
-        return "a switchover is requested from the PostgreSQL manager";
+        return "a switchover is requested from the servers' manager";
     }
 
     @Override

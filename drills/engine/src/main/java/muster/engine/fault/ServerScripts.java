@@ -3,6 +3,7 @@ package muster.engine.fault;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import muster.engine.history.StoreKind;
 
 /**
  * The scripts that start, stop and inspect a PostgreSQL server and change its upstream server. They are the same in the lab and in a pod.
@@ -27,6 +28,13 @@ public final class ServerScripts {
     public static Map<String, String> files() {
         Map<String, String> files = new TreeMap<>();
         NAMES.forEach(name -> files.put(name, NodeScript.read("server/" + name)));
+        return files;
+    }
+
+    /** Returns the scripts that disturb a store's members on any kind of node, by name. Their first lines say what a script that sources them must define. */
+    public static Map<String, String> of(StoreKind store) {
+        Map<String, String> files = new TreeMap<>();
+        store.faultScripts().forEach(name -> files.put(name, NodeScript.read(name)));
         return files;
     }
 }

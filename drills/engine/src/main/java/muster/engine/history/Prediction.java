@@ -182,11 +182,12 @@ public sealed interface Prediction {
                                 seconds(promotion.ordered()),
                                 seconds(promotion.most().minus(promotion.ordered())));
             case LeaseTaken lease ->
-                "the lease holder's work stops for %.1f–%s, until another server takes it, up to %s if etcd needs an election too"
+                "the lease holder's work stops for %.1f–%s, until another server takes it, up to %s if %s needs an election too"
                         .formatted(
                                 lease.least().toMillis() / 1000.0,
                                 seconds(lease.most()),
-                                seconds(lease.mostWithElection()));
+                                seconds(lease.mostWithElection()),
+                                StoreKind.DATASTORE.product());
         };
     }
 

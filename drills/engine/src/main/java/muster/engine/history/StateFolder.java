@@ -155,8 +155,8 @@ public record StateFolder(Path path) {
     }
 
     /** The files of the lab that is a K3s cluster. */
-    public Path k3sLab() {
-        return path.resolve("lab-k3s");
+    public Path clusterLab() {
+        return path.resolve(StoreKind.CLUSTER_LAB);
     }
 
     /**
@@ -244,6 +244,8 @@ public record StateFolder(Path path) {
                 all.isEmpty()
                         ? EngineError.NO_RUN_YET.with()
                         : EngineError.UNKNOWN_RUN.with(name.toLowerCase(Locale.ROOT)),
-                all.isEmpty() ? Suggestion.of("muster run etcd-leader-kill") : Suggestion.of("muster runs list"));
+                all.isEmpty()
+                        ? Suggestion.of("muster run %s", StoreKind.FIRST_DRILL)
+                        : Suggestion.of("muster runs list"));
     }
 }

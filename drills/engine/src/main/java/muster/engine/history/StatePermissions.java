@@ -31,7 +31,8 @@ final class StatePermissions {
 
     /** The names that Muster creates in a state directory, with suffixes such as {@code .new} and {@code .lock}. */
     private static final Pattern OWN_FILES = Pattern.compile(
-            "(lab(-k3s)?|runs|exams|history|comparisons|reconciliations|recoveries|ledger|drill|site-lock|workloads|halted|sites|ssh)(\\..*)?");
+            "(" + StoreKind.CLUSTER_LAB
+                    + "|lab|runs|exams|history|comparisons|reconciliations|recoveries|ledger|drill|site-lock|workloads|halted|sites|ssh)(\\..*)?");
 
     private final Path directory;
 

@@ -1,6 +1,8 @@
 package muster.engine.history;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -23,7 +25,7 @@ public enum StoreKind {
             "postgres",
             "PostgreSQL",
             "A PostgreSQL primary and its standbys.",
-            Terminology.POSTGRES,
+            Terminology.STANDBYS,
             Service.POSTGRES,
             Leader.PROMOTED,
             Capability.READ_BACK,
@@ -104,6 +106,15 @@ public enum StoreKind {
 
     /** The start of the version of a program that is Muster's own, and not the user's. */
     public static final String REFERENCE = "Muster's reference ";
+
+    /** The store in which a control plane keeps its objects, and whose leader its API servers report. */
+    public static final StoreKind DATASTORE = ETCD;
+
+    /** The drill to suggest to someone who has run none. */
+    public static final String FIRST_DRILL = "etcd-leader-kill";
+
+    /** The name of the lab that is a K3s cluster, and of its folder. */
+    public static final String CLUSTER_LAB = "lab-k3s";
 
     /** What a lab runs for a store. Several stores may share one. */
     public enum Service {
@@ -216,6 +227,26 @@ public enum StoreKind {
 
     public Service service() {
         return service;
+    }
+
+    /** Why it cannot have a fault on most sites, by the fault's id. */
+    public Map<String, String> impossibleFaults() {
+        return switch (service) {
+            case ETCD ->
+                Map.of(
+                        "settings", "etcd cannot change its settings while it runs",
+                        "clock-jump",
+                                "etcd reads the time directly from the kernel, so libfaketime cannot shift its clock",
+                        "switchover", "etcd transfers its leadership itself when it stops; use the fault stop",
+                        "disk-full", "other data may share the disk of its database, and would run out of space too");
+            case POSTGRES -> Map.of("quota-full", "PostgreSQL has no space quota");
+            case NODES, NONE -> Map.of();
+        };
+    }
+
+    /** The names of the scripts for its faults that the lab and other nodes share. */
+    public List<String> faultScripts() {
+        return service == Service.ETCD ? List.of("etcd-process.sh", "etcd-quota.sh") : List.of();
     }
 
     /** What each drill of this store needs. */

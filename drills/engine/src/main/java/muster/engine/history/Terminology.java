@@ -47,7 +47,7 @@ public record Terminology(
             "nothing could be written",
             "The members elected %s by themselves");
 
-    static final Terminology POSTGRES = new Terminology(
+    static final Terminology STANDBYS = new Terminology(
             "server",
             "servers",
             "primary",

@@ -139,7 +139,7 @@ final class MergedTimeline {
                 add(gap.ended(), store, "write outage ends");
             }
         }
-        if (ledByEtcd(of)) {
+        if (ledByDatastore(of)) {
             return;
         }
         Terminology terms = Terminology.of(store);
@@ -152,10 +152,10 @@ final class MergedTimeline {
     /**
      * True for an API server in a run that also observes etcd. Its leader changes are those of its etcd, which the timeline already has.
      */
-    private boolean ledByEtcd(Evidence of) {
-        return of.facts().kind() != StoreKind.ETCD
+    private boolean ledByDatastore(Evidence of) {
+        return of.facts().kind() != StoreKind.DATASTORE
                 && evidence.secondary().contains(of)
-                && evidence.secondary().stream().anyMatch(other -> other.facts().kind() == StoreKind.ETCD);
+                && evidence.secondary().stream().anyMatch(other -> other.facts().kind() == StoreKind.DATASTORE);
     }
 
     private void at(long nanos, String of, String text) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import muster.engine.check.Gap;
 import muster.engine.history.Evidence;
 import muster.engine.history.Prediction;
+import muster.engine.history.StoreKind;
 
 /** Compares the prediction with the measurement. */
 final class PredictionComparison {
@@ -39,7 +40,8 @@ final class PredictionComparison {
                                 lease.mostWithElection(),
                                 gap.mostNanos() <= lease.most().toNanos()
                                         ? "within the prediction"
-                                        : "within the prediction, with an etcd election");
+                                        : "within the prediction, with an %s election"
+                                                .formatted(StoreKind.DATASTORE.product()));
             case Prediction.Promotion promotion -> within(gap, promotion.most(), "within the prediction");
         };
     }

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.ResolvedFault;
@@ -76,11 +75,5 @@ class FaultContractTest {
                 .isFalse();
         assertThat(new NetworkIsolation(CutScope.PEERS, Direction.OUT).takesVoter())
                 .isTrue();
-    }
-
-    @Test
-    void supportTable_namesEveryFaultAndNoOther() throws ReflectiveOperationException {
-        assertThat(Stream.of(FaultSupport.values()).flatMap(kind -> kind.faults().stream()))
-                .hasSameElementsAs(SampleFaults.all().stream().map(Fault::id).toList());
     }
 }

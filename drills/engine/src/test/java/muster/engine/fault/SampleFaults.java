@@ -32,7 +32,7 @@ public final class SampleFaults {
     }
 
     /** One fault of each kind, with the first value of each parameter's type. */
-    static List<Fault> all() throws ReflectiveOperationException {
+    public static List<Fault> all() throws ReflectiveOperationException {
         List<Fault> faults = new ArrayList<>();
         for (Class<?> type : Objects.requireNonNull(Fault.class.getPermittedSubclasses())) {
             Constructor<?> constructor = type.getDeclaredConstructors()[0];

@@ -13,7 +13,6 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.engine.history.Timers;
@@ -125,7 +124,7 @@ public final class HostPostgresSite extends NodeSite {
                     ResolvedFault.PartNode _,
                     ResolvedFault.LoseData _,
                     ResolvedFault.LoseDisk _,
-                    ResolvedFault.Switchover _ -> throw FaultSupport.HOST_POSTGRES.refusal(fault);
+                    ResolvedFault.Switchover _ -> throw ServerSupport.HOST_POSTGRES.refusal(fault);
         };
     }
 

@@ -16,9 +16,10 @@ import muster.engine.cluster.GuardConfig;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
+import muster.engine.fault.ServerScripts;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.EtcdRecovery;
 
@@ -82,7 +83,7 @@ final class NodeScripts {
     NodeScripts() {
         files.put("guard.sh", NodeGuard.script());
         files.put("filter.sh", PacketFilters.script());
-        files.putAll(EtcdScripts.files());
+        files.putAll(ServerScripts.of(StoreKind.ETCD));
         files.put("recover.sh", EtcdRecovery.script());
         for (String own : OWN) {
             files.put(own, read(own));

@@ -8,7 +8,6 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.history.Member;
 import muster.kubernetes.NodeAccess;
@@ -74,7 +73,7 @@ final class PodFaults {
                     ResolvedFault.Switchover _,
                     ResolvedFault.FillQuota _,
                     ResolvedFault.SecondPrimary _,
-                    ResolvedFault.ClockJump _ -> throw FaultSupport.POD.refusal(fault);
+                    ResolvedFault.ClockJump _ -> throw ServerSupport.POD.refusal(fault);
         };
     }
 

@@ -57,8 +57,8 @@ final class ServerFaults {
     FaultScripts scripts(ResolvedFault fault) {
         Member member = fault.member();
         FaultSupport support = switch (unit.kind()) {
-            case K3S, K3S_WITHOUT_ETCD -> FaultSupport.K3S_SERVER;
-            case ETCD -> FaultSupport.HOST_ETCD;
+            case K3S, K3S_WITHOUT_ETCD -> ServerSupport.K3S_SERVER;
+            case ETCD -> ServerSupport.HOST_ETCD;
         };
         if (!support.faults().contains(fault.id())) {
             throw support.refusal(fault);

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Shortage;
 import muster.engine.cluster.ShortageMachine;
-import muster.engine.fault.EtcdScripts;
 import muster.engine.fault.PacketFilters;
+import muster.engine.fault.ServerScripts;
+import muster.engine.history.StoreKind;
 import muster.kubernetes.recover.EtcdRecovery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,7 +113,7 @@ final class NodeScriptShortageTest {
         }
         Files.writeString(folder.resolve("recover.sh"), EtcdRecovery.script());
         Files.writeString(folder.resolve("filter.sh"), PacketFilters.script());
-        for (Map.Entry<String, String> shared : EtcdScripts.files().entrySet()) {
+        for (Map.Entry<String, String> shared : ServerScripts.of(StoreKind.ETCD).entrySet()) {
             Files.writeString(folder.resolve(shared.getKey()), shared.getValue());
         }
         program("systemctl", SYSTEMCTL);

@@ -18,7 +18,6 @@ import muster.engine.cluster.Shell;
 import muster.engine.error.EngineError;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
-import muster.engine.fault.FaultSupport;
 import muster.engine.fault.SampleFaults;
 import muster.engine.history.Member;
 import muster.kubernetes.MachineIdentity;
@@ -269,6 +268,6 @@ class PodSiteTest {
 
     @Test
     void refusals_matchTheSupportTable() throws ReflectiveOperationException {
-        SampleFaults.assertSupport(site, FaultSupport.POD);
+        SampleFaults.assertSupport(site, ServerSupport.POD);
     }
 }

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import muster.engine.fault.EtcdScripts;
+import muster.engine.fault.ServerScripts;
+import muster.engine.history.StoreKind;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +42,7 @@ class QuotaScriptTest {
         try (var resource = NodeScripts.class.getResourceAsStream("k3s-quota.sh")) {
             Files.copy(resource, script);
         }
-        for (Map.Entry<String, String> shared : EtcdScripts.files().entrySet()) {
+        for (Map.Entry<String, String> shared : ServerScripts.of(StoreKind.ETCD).entrySet()) {
             Files.writeString(folder.resolve(shared.getKey()), shared.getValue());
         }
 

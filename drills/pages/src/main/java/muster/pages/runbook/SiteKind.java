@@ -3,7 +3,7 @@ package muster.pages.runbook;
 import java.util.EnumSet;
 import java.util.Set;
 import muster.engine.drill.Drill;
-import muster.engine.drill.HostPostgresDrill;
+import muster.engine.drill.HostFailoverDrill;
 import muster.engine.history.StoreKind;
 import muster.engine.report.Findings;
 
@@ -51,7 +51,7 @@ public enum SiteKind {
     public boolean measures(Drill drill) {
         return this != hosts
                 || drill.kind() != StoreKind.POSTGRES
-                || HostPostgresDrill.obstacle(drill).isEmpty();
+                || HostFailoverDrill.obstacle(drill).isEmpty();
     }
 
     /** Describes the servers on which a page of this kind was recorded, by what every recording proves. */

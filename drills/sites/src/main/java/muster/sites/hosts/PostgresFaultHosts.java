@@ -12,7 +12,7 @@ import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
-import muster.engine.drill.HostPostgresDrill;
+import muster.engine.drill.HostFailoverDrill;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.kubernetes.site.HostPreparation;
@@ -58,10 +58,10 @@ public final class PostgresFaultHosts implements HostPreparation {
      * @throws UserException if they cannot
      */
     public static void requirePossible(Drill drill, String site, int servers) {
-        Optional<String> obstacle = HostPostgresDrill.promotes(drill) && servers != 2
+        Optional<String> obstacle = HostFailoverDrill.promotes(drill) && servers != 2
                 ? Optional.of("promotes a standby; on plain hosts, that needs exactly 2 PostgreSQL servers, not %d"
                         .formatted(servers))
-                : HostPostgresDrill.obstacle(drill);
+                : HostFailoverDrill.obstacle(drill);
         obstacle.ifPresent(why -> {
             throw new UserException(
                     SiteError.NO_HOST_FOR_FAULT.with(drill.name(), why),
@@ -92,7 +92,7 @@ public final class PostgresFaultHosts implements HostPreparation {
             String text = suits.out().strip();
             most = Math.max(most, Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)));
         }
-        return HostPostgresDrill.promotes(drill) ? Duration.ofSeconds(2 * most / BYTES_A_SECOND) : Duration.ZERO;
+        return HostFailoverDrill.promotes(drill) ? Duration.ofSeconds(2 * most / BYTES_A_SECOND) : Duration.ZERO;
     }
 
     private UserException refusal(String why) {
@@ -121,7 +121,7 @@ public final class PostgresFaultHosts implements HostPreparation {
             if (other.equals(server)) {
                 continue;
             }
-            if (HostPostgresDrill.promotes(drill)) {
+            if (HostFailoverDrill.promotes(drill)) {
                 script.done(
                         server,
                         "check",

@@ -40,7 +40,7 @@ public final class K3sLabSite {
     public K3sLab.Started up(K3sLabSpec spec, Consumer<String> progress) throws InterruptedException {
         context.lab().ifPresent(K3sLabSite::refuseSecondLab);
         requireName();
-        K3sLab.Started started = K3sLab.up(context.state().k3sLab(), spec, progress);
+        K3sLab.Started started = K3sLab.up(context.state().clusterLab(), spec, progress);
         register(started.lab());
         return started;
     }
@@ -61,7 +61,7 @@ public final class K3sLabSite {
     /** Stops the lab and removes its site. Returns false if it was not up. */
     public boolean down(Consumer<String> output) throws InterruptedException {
 
-        boolean was = K3sLab.down(context.state().k3sLab(), text -> output.accept("lab: " + text));
+        boolean was = K3sLab.down(context.state().clusterLab(), text -> output.accept("lab: " + text));
         SiteRegistry sites = context.registry();
         if (sites.has(SITE) && belongsToLab(sites.find(SITE))) {
             sites.remove(SITE);
@@ -103,7 +103,7 @@ public final class K3sLabSite {
     }
 
     private boolean belongsToLab(SiteEntry entry) {
-        Path folder = new LabFolder(context.state().k3sLab()).path();
+        Path folder = new LabFolder(context.state().clusterLab()).path();
         return entry.kubeconfig() != null && Path.of(entry.kubeconfig()).startsWith(folder);
     }
 

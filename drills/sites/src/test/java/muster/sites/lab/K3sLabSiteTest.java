@@ -27,7 +27,7 @@ final class K3sLabSiteTest {
 
     @Test
     void down_removesTheSiteOfALabThatHasEnded() throws InterruptedException {
-        SiteContext context = withSite(new StateFolder(folder).k3sLab().resolve("kubeconfig"));
+        SiteContext context = withSite(new StateFolder(folder).clusterLab().resolve("kubeconfig"));
 
         assertThat(new K3sLabSite(context).down(_ -> {})).isFalse();
         assertThat(context.registry().names()).isEmpty();

@@ -6,15 +6,16 @@ import java.util.stream.Stream;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessStop;
+import muster.engine.history.StoreKind;
 
-/** Determines whether a drill can run on PostgreSQL servers that systemd manages on plain hosts. */
-public final class HostPostgresDrill {
+/** Determines whether a drill can run on a primary and its standbys that systemd manages on plain hosts. */
+public final class HostFailoverDrill {
 
-    private HostPostgresDrill() {}
+    private HostFailoverDrill() {}
 
     /** Returns why a drill cannot run there, in words that follow its name; empty if it can. */
     public static Optional<String> obstacle(Drill drill) {
-        return obstacles(drill.timeline(), false).findFirst();
+        return obstacles(drill.kind(), drill.timeline(), false).findFirst();
     }
 
     /** Returns whether a drill promotes a standby. */
@@ -31,15 +32,15 @@ public final class HostPostgresDrill {
     }
 
     /** @param down true if the primary is killed or stopped around these steps */
-    private static Stream<String> obstacles(List<Step> steps, boolean down) {
+    private static Stream<String> obstacles(StoreKind store, List<Step> steps, boolean down) {
         return steps.stream().flatMap(step -> switch (step) {
-            case Step.Perform action -> obstacle(action.action(), down).stream();
+            case Step.Perform action -> obstacle(store, action.action(), down).stream();
             case Step.Inject inject ->
                 Stream.concat(
-                        FaultSupport.HOST_POSTGRES.whyNot(inject.fault()).stream()
+                        FaultSupport.onPlainHosts(store).whyNot(inject.fault()).stream()
                                 .map(why -> "has the fault %s; %s"
                                         .formatted(inject.fault().id(), why)),
-                        obstacles(inject.steps(), down || stopsPrimary(inject)));
+                        obstacles(store, inject.steps(), down || stopsPrimary(inject)));
             case Step.Steady _, Step.Provoke _, Step.AwaitRedundancy _ -> Stream.empty();
         });
     }
@@ -49,10 +50,10 @@ public final class HostPostgresDrill {
                 && (inject.fault() instanceof ProcessKill || inject.fault() instanceof ProcessStop);
     }
 
-    private static Optional<String> obstacle(Action action, boolean down) {
+    private static Optional<String> obstacle(StoreKind store, Action action, boolean down) {
         if (!(action instanceof Action.Promote)) {
-            return Optional.of(
-                    "has the action %s; on plain hosts, PostgreSQL allows only promote".formatted(action.id()));
+            return Optional.of("has the action %s; on plain hosts, %s allows only promote"
+                    .formatted(action.id(), store.product()));
         }
         return down
                 ? Optional.empty()
