@@ -79,7 +79,7 @@ class StoreSeamTest {
                 .map(access -> access.getOriginOwner().getName())
                 .filteredOn(name -> !name.equals(StoreKind.class.getName()))
                 .isNotEmpty()
-                .allMatch(name -> name.startsWith("muster.nodes.") || name.startsWith("muster.catalog.workload."));
+                .allMatch(name -> name.startsWith("muster.nodes.") || name.startsWith("muster.workloads."));
     }
 
     @ParameterizedTest

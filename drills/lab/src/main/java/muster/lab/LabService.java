@@ -8,7 +8,12 @@ import muster.engine.history.StoreKind;
 
 /** What runs on the machines of a lab. Each service has its own names and addresses for its members. */
 public enum LabService {
-    ETCD("m", 1, 0, "etcd", FaultSupport.of("etcd in the lab", StoreKind.ETCD, "lose-data", "quota-full", "disk-full")),
+    ETCD(
+            "m",
+            1,
+            0,
+            "etcd",
+            FaultSupport.of("etcd in the lab", StoreKind.Service.ETCD, "lose-data", "quota-full", "disk-full")),
     POSTGRES(
             "p",
             1,
@@ -16,7 +21,7 @@ public enum LabService {
             "PostgreSQL",
             FaultSupport.of(
                     "PostgreSQL in the lab",
-                    StoreKind.POSTGRES,
+                    StoreKind.Service.POSTGRES,
                     "lose-data",
                     "disk-full",
                     "settings",
@@ -24,7 +29,7 @@ public enum LabService {
                     "second-primary")),
 
     /** Empty machines, on which each drill starts the user's program. Programs compute with their names, which start at n0. */
-    NODES("n", 0, 110, "nodes for a program", FaultSupport.of("a program in the lab", StoreKind.NODES));
+    NODES("n", 0, 110, "nodes for a program", FaultSupport.of("a program in the lab", StoreKind.Service.NODES));
 
     private static final int MOST_MEMBERS = 25;
 

@@ -70,7 +70,9 @@ public final class HostCluster implements RegisteredSite {
         return switch (StoreKind.of(store)) {
             case ETCD -> etcd(FaultPolicy.inspecting());
             case POSTGRES -> postgres();
-            default -> throw new IllegalArgumentException("plain hosts have no store " + store);
+            default ->
+                throw new UserException(
+                        SiteError.DRILL_NOT_FOR_HOSTS.with("the store " + store, entry.name()), "muster site list");
         };
     }
 

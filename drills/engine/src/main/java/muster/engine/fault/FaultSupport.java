@@ -21,15 +21,15 @@ import muster.engine.history.StoreKind;
 public record FaultSupport(String server, List<String> faults, Map<String, String> reasons) {
 
     /** Returns a kind of server that supports the faults of processes and of the network, and the additional ones. */
-    public static FaultSupport of(String server, StoreKind store, String... additional) {
+    public static FaultSupport of(String server, StoreKind.Service service, String... additional) {
         Stream<String> usual = Stream.of("kill", "stop", "pause", "isolate", "cut", "delay", "loss");
         return new FaultSupport(
-                server, Stream.concat(usual, Stream.of(additional)).toList(), store.impossibleFaults());
+                server, Stream.concat(usual, Stream.of(additional)).toList(), service.impossibleFaults());
     }
 
     /** Returns the servers of a store as units of systemd. */
     public static FaultSupport onPlainHosts(StoreKind store, String... additional) {
-        return of(store.product() + " on plain hosts", store, additional);
+        return of(store.product() + " on plain hosts", store.service(), additional);
     }
 
     /** Returns a copy that says why it lacks a fault. */

@@ -125,7 +125,23 @@ public enum StoreKind {
         /** Empty machines, on which the store starts its own processes. */
         NODES,
         /** No lab has the store. */
-        NONE
+        NONE;
+
+        /** Why it cannot have a fault on most sites, by the fault's id. */
+        public Map<String, String> impossibleFaults() {
+            return switch (this) {
+                case ETCD ->
+                    Map.of(
+                            "settings", "etcd cannot change its settings while it runs",
+                            "clock-jump",
+                                    "etcd reads the time directly from the kernel, so libfaketime cannot shift its clock",
+                            "switchover", "etcd transfers its leadership itself when it stops; use the fault stop",
+                            "disk-full",
+                                    "other data may share the disk of its database, and would run out of space too");
+                case POSTGRES -> Map.of("quota-full", "PostgreSQL has no space quota");
+                case NODES, NONE -> Map.of();
+            };
+        }
     }
 
     /** The site that a drill needs beyond its store. */
@@ -227,21 +243,6 @@ public enum StoreKind {
 
     public Service service() {
         return service;
-    }
-
-    /** Why it cannot have a fault on most sites, by the fault's id. */
-    public Map<String, String> impossibleFaults() {
-        return switch (service) {
-            case ETCD ->
-                Map.of(
-                        "settings", "etcd cannot change its settings while it runs",
-                        "clock-jump",
-                                "etcd reads the time directly from the kernel, so libfaketime cannot shift its clock",
-                        "switchover", "etcd transfers its leadership itself when it stops; use the fault stop",
-                        "disk-full", "other data may share the disk of its database, and would run out of space too");
-            case POSTGRES -> Map.of("quota-full", "PostgreSQL has no space quota");
-            case NODES, NONE -> Map.of();
-        };
     }
 
     /** The names of the scripts for its faults that the lab and other nodes share. */

@@ -94,6 +94,7 @@ public final class Planner {
         if (faultGroups.isEmpty()) {
             verdicts.add(estimateWithoutFaults(actions));
         }
+        new SeveredLinks(new TargetResolver(site.members()), view, drill).refuse();
         String leads = terms.leaderTerm(leader.leader(), leader.term());
         return plan(
                 drill, leads, leftAlone(withBlastRadius(worst(verdicts), drill, view), faults), faults, plannedActions);
@@ -127,6 +128,7 @@ public final class Planner {
         drill.injects()
                 .forEach(inject -> nodeFault(
                         inject, new TargetResolver(site.members(), drill.onProgram()), view, faults, new HashSet<>()));
+        new SeveredLinks(new TargetResolver(site.members(), drill.onProgram()), view, drill).refuse();
         String nodes = site.members().size() == 1 ? "1 node" : site.members().size() + " nodes";
         String text = drill.onProgram()
                 ? "the program starts anew on " + nodes

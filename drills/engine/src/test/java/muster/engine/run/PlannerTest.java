@@ -323,7 +323,7 @@ class PlannerTest {
         return drill(new Step.Inject(fault, target, Duration.ofSeconds(15), List.of()));
     }
 
-    private static Drill drill(Step... steps) {
+    static Drill drill(Step... steps) {
         return drill("etcd", steps);
     }
 

@@ -10,11 +10,23 @@ public final class ServerSupport {
 
     /** A K3s server with its etcd member. */
     public static final FaultSupport K3S_SERVER = FaultSupport.of(
-            "a K3s server", StoreKind.ETCD, "lose-data", "lose-disk", "quota-full", "disk-full", "reboot", "power-cut");
+            "a K3s server",
+            StoreKind.Service.ETCD,
+            "lose-data",
+            "lose-disk",
+            "quota-full",
+            "disk-full",
+            "reboot",
+            "power-cut");
 
     /** PostgreSQL in a pod without a manager. */
     public static final FaultSupport POD = FaultSupport.of(
-                    "PostgreSQL in a pod", StoreKind.POSTGRES, "lose-data", "settings", "node-loss", "node-partition")
+                    "PostgreSQL in a pod",
+                    StoreKind.Service.POSTGRES,
+                    "lose-data",
+                    "settings",
+                    "node-loss",
+                    "node-partition")
             .lacking(
                     "switchover",
                     "no manager such as Patroni runs these servers; the drill postgres-switchover needs none")

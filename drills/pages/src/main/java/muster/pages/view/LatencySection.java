@@ -106,7 +106,7 @@ final class LatencySection {
                             .formatted(caveat)));
         }
         PageTable.Builder table = new PageTable.Builder(
-                "",
+                "From the first step on, without the warm-up of the clients",
                 Column.text("Kind"),
                 Column.figures("Sent"),
                 Column.figures("Acknowledged"),
