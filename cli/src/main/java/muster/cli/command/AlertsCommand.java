@@ -143,8 +143,8 @@ public final class AlertsCommand extends MusterCommand {
                     .forEach(this::notice);
         }
         // Most rules of a cluster are about other jobs, which no option helps.
-        Pattern otherJob = Pattern.compile(
-                "^no data of .*[{,]job=~?\"(?![.*]*%1$s[.*]*\")[^\"]*%1$s".formatted(Pattern.quote(store)));
+        Pattern otherJob = Pattern.compile("^" + Pattern.quote(AlertFinding.NotEvaluated.NO_DATA)
+                + ".*[{,]job=~?\"(?![.*]*%1$s[.*]*\")[^\"]*%1$s".formatted(Pattern.quote(store)));
         if (job == null
                 && findings.stream()
                         .anyMatch(finding -> finding.outcome() instanceof AlertFinding.NotEvaluated none

@@ -103,7 +103,7 @@ public final class AlertEvaluation {
         try {
             List<String> missing = inputs.missing(rule.requireQuery().root());
             if (!missing.isEmpty()) {
-                return new AlertFinding.NotEvaluated("no data of "
+                return new AlertFinding.NotEvaluated(AlertFinding.NotEvaluated.NO_DATA
                         + missing.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
                         + (missing.size() > MOST_NAMED ? ", and more" : ""));
             }

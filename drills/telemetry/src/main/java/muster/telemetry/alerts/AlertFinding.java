@@ -67,7 +67,10 @@ public record AlertFinding(
      * @param why the reason, such as missing data
      */
     @JsonTypeName("not-evaluated")
-    public record NotEvaluated(String why) implements Outcome {}
+    public record NotEvaluated(String why) implements Outcome {
+        /** What {@code why} starts with if selectors without data follow. */
+        public static final String NO_DATA = "no data of ";
+    }
 
     /**
      * The run is too short to tell, or a window is too short for the operator's intervals.
