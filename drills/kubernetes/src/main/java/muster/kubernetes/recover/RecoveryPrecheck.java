@@ -50,13 +50,17 @@ public final class RecoveryPrecheck {
 
     /** K3s ignores the flag in a restore. It removes it only when its API serves, so never without a quorum. */
     private static void requireNoFlag(RecoverableServer server, MemberReport report) {
-        if (report.resetFlag()) {
-            throw new UserException(
-                    KubernetesError.SERVER_ALREADY_RESET.with(server.node()),
-                    Suggestion.of(
-                            "ssh %s sudo systemctl start --no-block k3s\nif it does not serve after two minutes, delete the flag, which holds no data, and repeat this command:\nssh %s sudo rm %s",
-                            server.node(), server.node(), server.data() + "/server/db/reset-flag"));
+        if (!report.resetFlag()) {
+            return;
         }
+        Suggestion next = List.of("inactive", "failed").contains(report.unit())
+                ? Suggestion.of(
+                        "start K3s, and repeat this in a minute: ssh %s sudo systemctl start --no-block k3s",
+                        server.node())
+                : Suggestion.of(
+                        "delete the flag, and repeat this: ssh %s sudo rm %s",
+                        server.node(), server.data() + "/server/db/reset-flag");
+        throw new UserException(KubernetesError.SERVER_ALREADY_RESET.with(server.node()), next);
     }
 
     /** Returns the size of the snapshot's database. */

@@ -78,6 +78,10 @@ class RecoveryPrecheckTest {
                         UserException.class,
                         e -> assertThat(e.remedy())
                                 .endsWith("ssh n1 sudo rm /var/lib/rancher/k3s/server/db/reset-flag"));
+        facts += "unit inactive\n";
+        assertThatThrownBy(() -> check(installed(), installed(), ""))
+                .isInstanceOfSatisfying(
+                        UserException.class, e -> assertThat(e.remedy()).endsWith("start --no-block k3s"));
         assertThat(check(installed(), installed(), "/monday")).isEqualTo("/monday");
     }
 
