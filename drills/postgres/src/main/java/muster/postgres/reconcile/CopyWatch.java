@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -10,7 +11,7 @@ import muster.engine.error.CodedException;
  * Reports how much of a copy is done, as long as it is open. It measures the free space of the losing server's disk, so that it works for every
  * program that copies. Another program that writes there makes the figures inexact.
  */
-final class CopyWatch implements AutoCloseable {
+final class CopyWatch implements Closeable {
 
     private static final DataProgress COMPLETE = new DataProgress(1, 1, Duration.ZERO);
 

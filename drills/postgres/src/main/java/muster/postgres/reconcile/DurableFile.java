@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** A file that is written once. It is synced to disk and read back, and its checksum is verified, before the caller may rely on it. */
@@ -28,7 +27,7 @@ final class DurableFile implements AutoCloseable {
         this.file = file;
         Files.createDirectories(file.toAbsolutePath().getParent());
         this.disk = new FileOutputStream(file.toFile());
-        this.sum = sha256();
+        this.sum = TableChecksum.sha256();
         this.out = new DigestOutputStream(new BufferedOutputStream(disk, BUFFER_BYTES), sum);
     }
 
@@ -62,7 +61,7 @@ final class DurableFile implements AutoCloseable {
 
     /** Returns the SHA-256 checksum of a file in hexadecimal. */
     static String sumOf(Path file) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = TableChecksum.sha256();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream in = Files.newInputStream(file)) {
             int read = in.read(buffer);
@@ -77,13 +76,5 @@ final class DurableFile implements AutoCloseable {
     @Override
     public void close() throws IOException {
         disk.close();
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

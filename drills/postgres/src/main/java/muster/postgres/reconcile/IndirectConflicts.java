@@ -88,9 +88,9 @@ final class IndirectConflicts implements AutoCloseable {
                 }
             }
             survey.readUncomparedReferrers(database, rows::refer);
-            survey.markUnsaved(
+            rows.dependencies.markUnsaved(
+                    survey,
                     database,
-                    rows.dependencies,
                     Stream.concat(unsaved.stream(), survey.unreadTables(database).stream())
                             .toList());
             for (ComparedTable table : tables) {

@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import muster.engine.error.ClusterException;
+import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.disk.DiskTable;
+import muster.postgres.error.PostgresError;
 import muster.postgres.reconcile.UncomparedRows.Age;
 import muster.postgres.reconcile.UndeclaredReferences.Source;
 import muster.postgres.reconcile.UndeclaredReferences.Target;
@@ -61,28 +64,33 @@ final class RowDependencies implements AutoCloseable {
      *
      * @param lost what the salvage lacks
      */
-    void markUnsaved(SplitBrainSurvey survey, String database, List<Unsalvageable> lost) throws SQLException {
-        transactions.read(survey.here(), database, lost, (xid, what) -> mark(transaction(xid), what));
-        ChangedRelations ours = ChangedRelations.of(survey.here(), database);
-        ChangedRelations theirs = ChangedRelations.of(survey.there(), database);
-        for (ComparedTable table : uncompared) {
-            if (ours.mayHave(table) || theirs.mayHave(table)) {
-                for (Target target : references.targets(table)) {
-                    markDoubtfulIds(survey, table, target);
+    void markUnsaved(SplitBrainSurvey survey, String database, List<Unsalvageable> lost) {
+        try {
+            transactions.read(survey.here(), database, lost, (xid, what) -> mark(transaction(xid), what));
+            ChangedRelations ours = ChangedRelations.of(survey.here(), database);
+            ChangedRelations theirs = ChangedRelations.of(survey.there(), database);
+            for (ComparedTable table : uncompared) {
+                if (ours.mayHave(table) || theirs.mayHave(table)) {
+                    for (Target target : references.targets(table)) {
+                        markDoubtfulIds(survey, table, target);
+                    }
                 }
-            }
-            if (theirs.mayHave(table)) {
-                for (Source source : references.sources(table)) {
-                    if (source.anyTable() || !source.targets().isEmpty()) {
-                        UncomparedRows.read(
-                                survey.there(), table, source.column().name(), (value, age) -> {
-                                    if (age != Age.UNCHANGED) {
-                                        marks(IN_USE, source, value).forEach(mark -> mark(mark, table.title()));
-                                    }
-                                });
+                if (theirs.mayHave(table)) {
+                    for (Source source : references.sources(table)) {
+                        if (source.anyTable() || !source.targets().isEmpty()) {
+                            UncomparedRows.read(
+                                    survey.there(), table, source.column().name(), (value, age) -> {
+                                        if (age != Age.UNCHANGED) {
+                                            marks(IN_USE, source, value).forEach(mark -> mark(mark, table.title()));
+                                        }
+                                    });
+                        }
                     }
                 }
             }
+        } catch (SQLException e) {
+            throw new ClusterException(
+                    PostgresError.TABLES_NOT_COMPARED.with(database, PostgresOutcomes.describe(e)), e);
         }
     }
 

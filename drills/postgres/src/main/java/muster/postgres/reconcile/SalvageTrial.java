@@ -1,5 +1,6 @@
 package muster.postgres.reconcile;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -71,7 +72,7 @@ final class SalvageTrial {
      * @param copy watches the server's data being copied; it is closed after that
      * @throws ClusterException if the server's machine cannot be reached
      */
-    static Result of(TrialServer server, Path folder, CopyWatch copy) throws InterruptedException, IOException {
+    static Result of(TrialServer server, Path folder, Closeable copy) throws InterruptedException, IOException {
         Optional<String> refusal;
         try (copy) {
             refusal = server.begin();

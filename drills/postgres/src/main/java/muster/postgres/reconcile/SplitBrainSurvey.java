@@ -107,16 +107,6 @@ final class SplitBrainSurvey implements AutoCloseable {
         }
     }
 
-    /** Marks what depends on changes that are not compared row by row. */
-    void markUnsaved(String database, RowDependencies dependencies, List<Unsalvageable> lost) {
-        try {
-            dependencies.markUnsaved(this, database, lost);
-        } catch (SQLException e) {
-            throw new ClusterException(
-                    PostgresError.TABLES_NOT_COMPARED.with(database, PostgresOutcomes.describe(e)), e);
-        }
-    }
-
     /** Queries that only refine a result. */
     interface Refinement {
         void run() throws SQLException;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -63,7 +64,7 @@ record TableChecksum(long rows, String sum) {
 
         private static final int HASH_BYTES = 8;
 
-        private final MessageDigest digest = DurableFile.sha256();
+        private final MessageDigest digest = sha256();
         private BigInteger sum = BigInteger.ZERO;
 
         @Override
@@ -75,6 +76,15 @@ record TableChecksum(long rows, String sum) {
         public void write(byte[] bytes, int from, int length) {
             digest.update(bytes, from, length);
             sum = sum.add(new BigInteger(1, Arrays.copyOf(digest.digest(), HASH_BYTES)));
+        }
+    }
+
+    /** Returns a new digest of the kind that all checksums of a reconciliation use. */
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 }
