@@ -8,7 +8,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.postgres.reconcile.DataLossConsent;
-import muster.postgres.reconcile.Unsalvageable;
+import muster.postgres.reconcile.survey.Unsalvageable;
 import org.jspecify.annotations.Nullable;
 
 /**

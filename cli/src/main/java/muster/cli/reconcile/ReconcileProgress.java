@@ -6,10 +6,10 @@ import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.ForeignText;
 import muster.engine.history.ByteSize;
-import muster.postgres.reconcile.ComparisonProgress;
-import muster.postgres.reconcile.DataProgress;
 import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
+import muster.postgres.reconcile.survey.ComparisonProgress;
+import muster.postgres.reconcile.survey.DataProgress;
 
 /** Prints each complete step. On a terminal, it also shows the current step, its duration, and how much of its data is done. */
 public final class ReconcileProgress implements ReconcileListener {

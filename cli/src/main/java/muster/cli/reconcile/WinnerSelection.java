@@ -4,7 +4,7 @@ import muster.cli.context.CliError;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.postgres.reconcile.SplitBrainReport;
+import muster.postgres.reconcile.survey.SplitBrainReport;
 import org.jspecify.annotations.Nullable;
 
 /**

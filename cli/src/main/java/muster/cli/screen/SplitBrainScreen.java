@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.history.ByteSize;
-import muster.postgres.reconcile.LosingNode;
-import muster.postgres.reconcile.Precondition;
-import muster.postgres.reconcile.SalvageReport;
-import muster.postgres.reconcile.SplitBrainReport;
-import muster.postgres.reconcile.StandbyVerification;
-import muster.postgres.reconcile.Unsalvageable;
+import muster.postgres.reconcile.salvage.SalvageReport;
+import muster.postgres.reconcile.standby.LosingNode;
+import muster.postgres.reconcile.standby.Precondition;
+import muster.postgres.reconcile.standby.StandbyVerification;
+import muster.postgres.reconcile.survey.SplitBrainReport;
+import muster.postgres.reconcile.survey.Unsalvageable;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a split brain: where the two primaries diverged, their differences, and what cannot be salvaged. */

@@ -10,7 +10,7 @@ import java.util.List;
 import muster.cli.screen.LiveLine;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.postgres.reconcile.Unsalvageable;
+import muster.postgres.reconcile.survey.Unsalvageable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

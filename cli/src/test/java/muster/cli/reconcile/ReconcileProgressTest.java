@@ -3,7 +3,7 @@ package muster.cli.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import muster.postgres.reconcile.DataProgress;
+import muster.postgres.reconcile.survey.DataProgress;
 import org.junit.jupiter.api.Test;
 
 final class ReconcileProgressTest {

@@ -9,7 +9,7 @@ import muster.engine.history.JournalEntry;
 import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import muster.engine.history.Outcome;
-import muster.postgres.reconcile.AcknowledgementLookup;
+import muster.postgres.reconcile.salvage.AcknowledgementLookup;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the clients of a run that received acknowledgements for rows, in the run's recorded history. */

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import muster.engine.error.CodedException;
+import muster.postgres.reconcile.standby.DiskSpace;
+import muster.postgres.reconcile.standby.LosingNode;
+import muster.postgres.reconcile.survey.DataProgress;
 
 /**
  * Reports how much of a copy is done, as long as it is open. It measures the free space of the losing server's disk, so that it works for every

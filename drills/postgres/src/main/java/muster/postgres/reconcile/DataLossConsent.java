@@ -1,6 +1,7 @@
 package muster.postgres.reconcile;
 
 import java.util.List;
+import muster.postgres.reconcile.survey.Unsalvageable;
 
 /** Asks an operator to accept the loss of committed changes. */
 @FunctionalInterface

@@ -5,6 +5,11 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Instant;
 import java.util.List;
 import muster.engine.json.FormatVersion;
+import muster.postgres.reconcile.salvage.SalvageReport;
+import muster.postgres.reconcile.standby.Precondition;
+import muster.postgres.reconcile.standby.StandbyVerification;
+import muster.postgres.reconcile.survey.SplitBrainReport;
+import muster.postgres.reconcile.survey.Unsalvageable;
 
 /** A line in the journal of one reconciliation. Each line is synced to disk before the next step starts. */
 public sealed interface ReconcileEntry {

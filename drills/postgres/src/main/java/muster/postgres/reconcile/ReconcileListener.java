@@ -1,5 +1,8 @@
 package muster.postgres.reconcile;
 
+import muster.postgres.reconcile.survey.ComparisonProgress;
+import muster.postgres.reconcile.survey.DataProgress;
+
 /** Receives the progress of a reconciliation. */
 public interface ReconcileListener {
 

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import muster.engine.error.UserException;
 import muster.engine.history.StepLog;
 import muster.postgres.error.PostgresError;
+import muster.postgres.reconcile.salvage.SalvageReport;
+import muster.postgres.reconcile.survey.Unsalvageable;
 
 /**
  * The journal of one reconciliation, with a checksummed line for each step. After Muster was killed, it shows which steps are incomplete.

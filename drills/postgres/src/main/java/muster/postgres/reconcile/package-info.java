@@ -1,7 +1,6 @@
 /**
- * The recovery from a split brain. This package finds the point at which two primaries diverged and the rows that differ, salvages the
- * loser's rows, and turns the loser into a standby. {@link muster.postgres.reconcile.LosingNode} has the operations on the losing server's
- * machine.
+ * The recovery from a split brain, as steps with a journal. {@link muster.postgres.reconcile.Reconciliation} runs them with the packages below,
+ * each of which uses only earlier ones: {@code table}, {@code server}, {@code survey}, {@code conflict}, {@code salvage}, {@code standby}.
  */
 @NullMarked
 package muster.postgres.reconcile;

@@ -11,6 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import muster.engine.error.ClusterException;
 import muster.engine.error.FakeError;
+import muster.postgres.reconcile.standby.DiskSpace;
+import muster.postgres.reconcile.standby.LosingNode;
+import muster.postgres.reconcile.survey.DataProgress;
 import org.junit.jupiter.api.Test;
 
 final class CopyWatchTest {

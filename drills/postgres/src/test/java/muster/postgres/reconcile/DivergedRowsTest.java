@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import muster.postgres.reconcile.survey.SplitBrainSurvey;
+import muster.postgres.reconcile.table.ComparedTable;
 import muster.postgres.truth.Truth;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,19 +7,22 @@ import java.nio.file.Path;
 import java.util.List;
 import muster.engine.error.ClusterException;
 import muster.engine.error.FakeError;
+import muster.postgres.reconcile.salvage.TrialServer;
+import muster.postgres.reconcile.standby.DiskSpace;
+import muster.postgres.reconcile.standby.LosingNode;
 
 /** The losing server of a pair, changed with PostgreSQL's own programs. */
-final class PairNode implements LosingNode {
+public final class PairNode implements LosingNode {
 
     private final TestServer loser;
     private final TestServer winner;
 
-    PairNode(TestServer loser, TestServer winner) {
+    public PairNode(TestServer loser, TestServer winner) {
         this.loser = loser;
         this.winner = winner;
     }
 
-    static Nodes of(TestPair pair) {
+    public static Nodes of(TestPair pair) {
         return (loser, winner) -> new PairNode(pair.server(loser), pair.server(winner));
     }
 

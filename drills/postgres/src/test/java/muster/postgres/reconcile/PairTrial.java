@@ -10,13 +10,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import muster.postgres.reconcile.salvage.TrialServer;
 import org.jspecify.annotations.Nullable;
 
 /** A throw-away server on a copy of a standby's data, made with PostgreSQL's own programs. */
-final class PairTrial implements TrialServer {
+public final class PairTrial implements TrialServer {
 
     /** If a file of this name is in the server's folder, there is no room for a copy. */
-    static final String NO_ROOM = "no-room";
+    public static final String NO_ROOM = "no-room";
 
     private final TestServer standby;
     private @Nullable TestServer server;

@@ -9,12 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import muster.checker.verdict.VerdictKind;
+import muster.postgres.reconcile.salvage.AcknowledgementLookup;
+import muster.postgres.reconcile.salvage.SalvageReport;
+import muster.postgres.reconcile.standby.StandbyVerification;
+import muster.postgres.reconcile.survey.Unsalvageable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("servers")
-class ReconciliationTest {
+public class ReconciliationTest {
 
     @TempDir
     private Path state;
@@ -131,11 +135,11 @@ class ReconciliationTest {
         }
     }
 
-    static Reconciliation reconciliation(TestPair pair) {
+    public static Reconciliation reconciliation(TestPair pair) {
         return reconciliation(pair, ReconciliationTest::nothingMayBeLost);
     }
 
-    static Reconciliation reconciliation(TestPair pair, DataLossConsent consent) {
+    public static Reconciliation reconciliation(TestPair pair, DataLossConsent consent) {
         return new Reconciliation(
                 pair.splitBrain(), PairNode.of(pair), AcknowledgementLookup.NOBODY, consent, new Silent());
     }
@@ -144,7 +148,7 @@ class ReconciliationTest {
         assertThat(lost).as("what consent was asked for").isEmpty();
     }
 
-    static TestPair split(String... settings) {
+    public static TestPair split(String... settings) {
         TestPair pair = TestPair.start(settings);
         pair.first()
                 .sql(
@@ -163,7 +167,7 @@ class ReconciliationTest {
     }
 
     /** Ignores all progress. */
-    static class Silent implements ReconcileListener {
+    public static class Silent implements ReconcileListener {
         @Override
         public void begins(ReconcileStep step) {}
 

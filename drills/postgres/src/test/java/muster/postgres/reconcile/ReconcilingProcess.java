@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import muster.postgres.reconcile.salvage.AcknowledgementLookup;
 
 /** Starts or resumes a reconciliation in a separate process, and pauses before one step so that a test can kill it there. */
 final class ReconcilingProcess {

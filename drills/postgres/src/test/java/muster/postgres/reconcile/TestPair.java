@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import muster.engine.history.Member;
 import muster.postgres.connection.PostgresAccess;
+import muster.postgres.reconcile.survey.SplitBrain;
+import muster.postgres.reconcile.survey.SplitBrainReport;
 
 /** A real primary p1 and its standby p2. */
 public final class TestPair implements AutoCloseable {
@@ -134,16 +136,16 @@ public final class TestPair implements AutoCloseable {
         return folder;
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return List.of(first.member(), second.member());
     }
 
-    SplitBrain splitBrain() {
+    public SplitBrain splitBrain() {
         return new SplitBrain(members(), new PostgresAccess("muster", null));
     }
 
     /** Starts a reconciliation that keeps the data of one of the servers. */
-    StepJournal begin(Path state, String winner) throws InterruptedException {
+    public StepJournal begin(Path state, String winner) throws InterruptedException {
         SplitBrainReport findings = splitBrain().inspect(_ -> {}).orElseThrow();
         boolean last = findings.sides().getLast().server().equals(winner);
         return Reconciliation.begin(splitBrain(), state, "here", last ? findings : findings.mirrored());

@@ -66,7 +66,7 @@ public final class TestServer implements AutoCloseable {
         return folder.resolve("data");
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
@@ -78,11 +78,11 @@ public final class TestServer implements AutoCloseable {
         return folder.resolve("postgresql.conf");
     }
 
-    Member member() {
+    public Member member() {
         return new Member(name, name, URI.create("postgresql://127.0.0.1:%d/muster".formatted(port)));
     }
 
-    String conninfo(String user) {
+    public String conninfo(String user) {
         return "host=127.0.0.1 port=%d user=%s application_name=%s".formatted(port, user, name);
     }
 

@@ -17,8 +17,8 @@ import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
-import muster.postgres.reconcile.StandbySource;
-import muster.postgres.reconcile.StandbyState;
+import muster.postgres.reconcile.standby.StandbySource;
+import muster.postgres.reconcile.standby.StandbyState;
 import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 

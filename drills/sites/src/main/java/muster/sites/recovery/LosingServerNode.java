@@ -8,9 +8,9 @@ import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.history.Member;
-import muster.postgres.reconcile.DiskSpace;
-import muster.postgres.reconcile.LosingNode;
-import muster.postgres.reconcile.TrialServer;
+import muster.postgres.reconcile.salvage.TrialServer;
+import muster.postgres.reconcile.standby.DiskSpace;
+import muster.postgres.reconcile.standby.LosingNode;
 import muster.sites.error.SiteError;
 import muster.sites.hosts.HostServerScript;
 

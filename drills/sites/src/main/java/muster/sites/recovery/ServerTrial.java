@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.cluster.Shell;
 import muster.engine.error.ClusterException;
-import muster.postgres.reconcile.TrialServer;
+import muster.postgres.reconcile.salvage.TrialServer;
 import muster.sites.error.SiteError;
 
 /** Runs a throw-away server through the servers' script, {@code server.sh}. */

@@ -13,13 +13,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.error.CodedException;
-import muster.postgres.reconcile.AcknowledgementLookup;
 import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
 import muster.postgres.reconcile.Reconciliation;
-import muster.postgres.reconcile.SplitBrain;
-import muster.postgres.reconcile.StandbyVerification;
 import muster.postgres.reconcile.StepJournal;
+import muster.postgres.reconcile.salvage.AcknowledgementLookup;
+import muster.postgres.reconcile.standby.StandbyVerification;
+import muster.postgres.reconcile.survey.SplitBrain;
 
 /**
  * Reconciles while disks are full: at the beginning of each step first one disk, then the next. After each refusal the disk has space again, and the
