@@ -6,8 +6,8 @@ import muster.catalog.DrillReader;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
-import muster.engine.drill.LoadSettings;
 import muster.engine.error.UserException;
+import muster.engine.shape.QuantityFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -66,9 +66,9 @@ public final class SteadinessFlags {
 
     private static int calls(CliContext context, String text) {
         int calls = text.matches("[0-9]{1,6}(/s)?") ? Integer.parseInt(text.replace("/s", "")) : 0;
-        if (calls < 1 || calls > LoadSettings.RATE_LIMIT) {
+        if (calls < 1 || calls > QuantityFormat.RATE_LIMIT) {
             throw UserException.usage(
-                    CliError.INVALID_RATE.with(text, LoadSettings.RATE_LIMIT),
+                    CliError.INVALID_RATE.with(text, QuantityFormat.RATE_LIMIT),
                     context.typed().with(RATE, "50").suggestion());
         }
         return calls;

@@ -84,7 +84,7 @@ final class WorkloadSyntax {
             "deadline",
             "How long a client waits for an answer (default: 1s).",
             QuantityFormat.DEADLINE,
-            Optional.of(LoadSettings.DEADLINE_LIMIT));
+            Optional.of(QuantityFormat.DEADLINE_LIMIT));
 
     static final ValueShape<LoadSettings> SHAPE = new TaggedShape<>(
             anyKind(),

@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
+import muster.engine.shape.QuantityFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ final class CallNotSentTest {
     private Outcome write(Member member) throws Exception {
         Client client = connections.open(member.client());
         try (EtcdClient sender = new EtcdClient(client, new RunKeys("run"), 0, new MemberNames())) {
-            return sender.send(new Call(0, Operation.Kind.WRITE, "k", "v", null), LoadSettings.DEADLINE_LIMIT)
+            return sender.send(new Call(0, Operation.Kind.WRITE, "k", "v", null), QuantityFormat.DEADLINE_LIMIT)
                     .get(10, TimeUnit.SECONDS);
         }
     }

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
@@ -24,6 +23,7 @@ import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +58,7 @@ final class DyingServersTest {
 
     private static CompletableFuture<Outcome> write(Client client, long op) {
         return client.send(
-                new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null), LoadSettings.DEADLINE_LIMIT);
+                new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null), QuantityFormat.DEADLINE_LIMIT);
     }
 
     private String follower(int which) {
@@ -148,8 +148,8 @@ final class DyingServersTest {
         try (Client client = store.open(RUN, member)) {
             assertThat(write(client, 0).get(5, TimeUnit.SECONDS).acknowledged()).isTrue();
             servers.signal(leader, "STOP");
-            CompletableFuture<Outcome> late =
-                    client.send(new Call(1, Operation.Kind.LOCAL_READ, "k0", null, null), LoadSettings.DEADLINE_LIMIT);
+            CompletableFuture<Outcome> late = client.send(
+                    new Call(1, Operation.Kind.LOCAL_READ, "k0", null, null), QuantityFormat.DEADLINE_LIMIT);
             CompletableFuture<Outcome> lost = write(client, 2);
             assertThat(store.inspect(member, 0, Duration.ofMillis(300)).response())
                     .isInstanceOf(StatusSample.TimedOut.class);
@@ -190,7 +190,7 @@ final class DyingServersTest {
                 .allSatisfy(sample -> assertThat(sample.response()).isInstanceOf(StatusSample.ConnectionRefused.class));
         assertThat(store.serve(member, Duration.ofMillis(500))).isInstanceOf(Outcome.Unknown.class);
         assertThat(store.serveLocally(member, Duration.ofMillis(500))).isInstanceOf(Outcome.Acked.class);
-        assertThat(client.send(new Call(1, Operation.Kind.LOCAL_READ, "k0", null, null), LoadSettings.DEADLINE_LIMIT)
+        assertThat(client.send(new Call(1, Operation.Kind.LOCAL_READ, "k0", null, null), QuantityFormat.DEADLINE_LIMIT)
                         .get(5, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         Outcome.Acked.class, acked -> assertThat(acked.value()).isEqualTo("v0"));

@@ -12,11 +12,11 @@ import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreContract;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +83,7 @@ final class EtcdTlsTest extends StoreContract {
         try (EtcdConnections connections = new EtcdConnections(Credentials.of(access), DEADLINE);
                 Client client =
                         new EtcdClient(connections.open(member.client()), new RunKeys("tls"), 0, new MemberNames())) {
-            return client.send(new Call(0, Operation.Kind.READ, "k", null, null), LoadSettings.DEADLINE_LIMIT)
+            return client.send(new Call(0, Operation.Kind.READ, "k", null, null), QuantityFormat.DEADLINE_LIMIT)
                     .get(10, TimeUnit.SECONDS);
         }
     }

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.LeadershipView;
@@ -24,6 +23,7 @@ import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.error.PostgresError;
 import org.awaitility.Awaitility;
@@ -57,7 +57,7 @@ final class FailoverTest {
 
     private static CompletableFuture<Outcome> write(Client client, long op) {
         return client.send(
-                new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null), LoadSettings.DEADLINE_LIMIT);
+                new Call(op, Operation.Kind.WRITE, "k" + op % 4, "v" + op, null), QuantityFormat.DEADLINE_LIMIT);
     }
 
     private LeadershipView view() throws InterruptedException {
@@ -183,7 +183,7 @@ final class FailoverTest {
                                     refused -> assertThat(refused.why()).contains("no primary", "p2: a standby")));
             assertThat(client.send(
                                     new Call(2, Operation.Kind.LOCAL_READ, "k0", null, null),
-                                    LoadSettings.DEADLINE_LIMIT)
+                                    QuantityFormat.DEADLINE_LIMIT)
                             .get(10, TimeUnit.SECONDS))
                     .isInstanceOfSatisfying(Outcome.Acked.class, read -> {
                         assertThat(read.value()).isEqualTo("v0");

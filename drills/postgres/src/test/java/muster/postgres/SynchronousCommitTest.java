@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +51,7 @@ final class SynchronousCommitTest {
     }
 
     private CompletableFuture<Outcome> write(long op) {
-        return client.send(new Call(op, Operation.Kind.WRITE, "k" + op, "v" + op, null), LoadSettings.DEADLINE_LIMIT);
+        return client.send(new Call(op, Operation.Kind.WRITE, "k" + op, "v" + op, null), QuantityFormat.DEADLINE_LIMIT);
     }
 
     private CompletableFuture<Outcome> waitingWrite(long op) {
@@ -72,7 +72,7 @@ final class SynchronousCommitTest {
                 .isInstanceOfSatisfying(
                         StatusSample.ReplicationSample.class,
                         server -> assertThat(server.waiters()).isPositive());
-        assertThat(client.send(new Call(2, Operation.Kind.READ, "k1", null, null), LoadSettings.DEADLINE_LIMIT)
+        assertThat(client.send(new Call(2, Operation.Kind.READ, "k1", null, null), QuantityFormat.DEADLINE_LIMIT)
                         .get(10, TimeUnit.SECONDS))
                 .as("nobody sees the row while its commit waits")
                 .isInstanceOfSatisfying(
@@ -93,7 +93,8 @@ final class SynchronousCommitTest {
         Awaitility.await()
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(client.send(
-                                        new Call(3, Operation.Kind.READ, "k1", null, null), LoadSettings.DEADLINE_LIMIT)
+                                        new Call(3, Operation.Kind.READ, "k1", null, null),
+                                        QuantityFormat.DEADLINE_LIMIT)
                                 .get(10, TimeUnit.SECONDS))
                         .as("the client finds the new primary")
                         .isInstanceOfSatisfying(Outcome.Acked.class, read -> {

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.TraceContext;
+import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ final class TracedStatementsTest {
                 PostgresStore store = new PostgresStore(servers.members(), PostgresAccess.lab())) {
             store.prepare(RUN, Duration.ofSeconds(10));
             try (Client client = store.open(RUN, servers.member("p1"))) {
-                assertThat(client.send(new Call(0, Operation.Kind.WRITE, "k", "v", null), LoadSettings.DEADLINE_LIMIT)
+                assertThat(client.send(new Call(0, Operation.Kind.WRITE, "k", "v", null), QuantityFormat.DEADLINE_LIMIT)
                                 .get(10, TimeUnit.SECONDS))
                         .isInstanceOf(Outcome.Acked.class);
             }

@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.HistoryLog;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.TraceContext;
+import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 
 /**
@@ -108,7 +108,7 @@ final class WriteThroughput {
                     null);
             history.sending(op);
             Outcome outcome = client.send(
-                            new Call(id, Operation.Kind.WRITE, key, "v" + id, null), LoadSettings.DEADLINE_LIMIT)
+                            new Call(id, Operation.Kind.WRITE, key, "v" + id, null), QuantityFormat.DEADLINE_LIMIT)
                     .get();
             history.done(op.ended(System.nanoTime() - begin, outcome));
             if (!outcome.acknowledged()) {

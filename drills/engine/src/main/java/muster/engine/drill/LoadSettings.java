@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import muster.engine.json.DeprecatedField;
+import muster.engine.shape.QuantityFormat;
 import muster.engine.workload.CallMix;
 import muster.engine.workload.ReadWriteWorkload;
 import muster.engine.workload.RegisterWorkload;
@@ -26,12 +27,6 @@ public record LoadSettings(
         Duration deadline,
         boolean closedLoop) {
 
-    /** The highest number of calls per second from one Muster process. At higher rates the tool would influence its own measurements. */
-    public static final int RATE_LIMIT = 2_000;
-
-    /** The longest deadline of a call. A longer one would hide how long a client is blocked by a single call. */
-    public static final Duration DEADLINE_LIMIT = Duration.ofSeconds(1);
-
     /** The words of the JSON field {@code kind}. */
     enum ShownKind {
         REGISTER,
@@ -44,9 +39,9 @@ public record LoadSettings(
     public LoadSettings {
         if (clients < 1
                 || ratePerSecond < 1
-                || ratePerSecond > RATE_LIMIT
+                || ratePerSecond > QuantityFormat.RATE_LIMIT
                 || !deadline.isPositive()
-                || deadline.compareTo(DEADLINE_LIMIT) > 0) {
+                || deadline.compareTo(QuantityFormat.DEADLINE_LIMIT) > 0) {
             throw new IllegalArgumentException(
                     "%d clients at %d calls a second within %s".formatted(clients, ratePerSecond, deadline));
         }

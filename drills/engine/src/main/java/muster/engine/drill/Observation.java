@@ -1,5 +1,6 @@
 package muster.engine.drill;
 
+import muster.engine.shape.QuantityFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,13 +103,13 @@ public enum Observation {
     private LoadSettings workload() {
         return switch (this) {
             case OBSERVE, EXAM, PRACTICE ->
-                new LoadSettings(clients, callsPerSecond, 16, 50, 0, LoadSettings.DEADLINE_LIMIT);
+                new LoadSettings(clients, callsPerSecond, 16, 50, 0, QuantityFormat.DEADLINE_LIMIT);
             case THROUGHPUT ->
                 new LoadSettings(
                         new InsertWorkload(new CallMix(16, 0, 0, 0)),
                         clients,
                         callsPerSecond,
-                        LoadSettings.DEADLINE_LIMIT,
+                        QuantityFormat.DEADLINE_LIMIT,
                         true);
         };
     }

@@ -8,7 +8,6 @@ import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.drill.Action;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.ClusterException;
@@ -60,7 +59,7 @@ final class ActionRunner {
      */
     void perform(String place, Step.Perform step, Deque<Member> hit) throws InterruptedException {
         Member member = member(step.target(), hit);
-        ResolvedAction action = resolve(step.action(), member);
+        ResolvedAction action = PlannedActions.resolve(step.action(), member);
         Optional<Procedure> procedure = injectionContext.site().procedure(action);
         if (procedure.isPresent()) {
             new ProcedureRunner(injectionContext, place, step).perform(member, procedure.get());
@@ -99,19 +98,6 @@ final class ActionRunner {
         return new TargetResolver(injectionContext.site().members())
                 .resolve(target, view)
                 .getFirst();
-    }
-
-    static ResolvedAction resolve(Action action, Member member) {
-        return switch (action) {
-            case Action.Promote promote -> new ResolvedAction.Promote(member);
-            case Action.Rejoin rejoin -> new ResolvedAction.Rejoin(member);
-            case Action.Rebuild rebuild -> new ResolvedAction.Rebuild(member);
-            case Action.Replace replace -> new ResolvedAction.Replace(member);
-            case Action.CancelWaiting cancel -> new ResolvedAction.CancelWaiting(member);
-            case Action.Snapshot snapshot -> new ResolvedAction.Snapshot(member);
-            case Action.Recover recover -> new ResolvedAction.Recover(member);
-            case Action.Restore restore -> new ResolvedAction.Restore(member);
-        };
     }
 
     private void note(Event event) {

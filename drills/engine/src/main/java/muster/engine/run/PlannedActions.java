@@ -5,6 +5,7 @@ import java.util.List;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Site;
+import muster.engine.drill.Action;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.history.LeadershipView;
@@ -44,10 +45,23 @@ final class PlannedActions {
 
     private Plan.PlannedAction planned(Step.Perform step, Target target) {
         Member member = targets.resolve(target, view).getFirst();
-        ResolvedAction action = ActionRunner.resolve(step.action(), member);
+        ResolvedAction action = resolve(step.action(), member);
         String script = site.procedure(action)
                 .map(Procedure::script)
                 .orElseGet(() -> site.script(action).text());
         return new Plan.PlannedAction(step.action().id(), member.name(), member.node(), script);
+    }
+
+    static ResolvedAction resolve(Action action, Member member) {
+        return switch (action) {
+            case Action.Promote promote -> new ResolvedAction.Promote(member);
+            case Action.Rejoin rejoin -> new ResolvedAction.Rejoin(member);
+            case Action.Rebuild rebuild -> new ResolvedAction.Rebuild(member);
+            case Action.Replace replace -> new ResolvedAction.Replace(member);
+            case Action.CancelWaiting cancel -> new ResolvedAction.CancelWaiting(member);
+            case Action.Snapshot snapshot -> new ResolvedAction.Snapshot(member);
+            case Action.Recover recover -> new ResolvedAction.Recover(member);
+            case Action.Restore restore -> new ResolvedAction.Restore(member);
+        };
     }
 }

@@ -4,10 +4,15 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.engine.drill.LoadSettings;
 
 /** Defines texts with a unit: durations, rates and percentages. */
 public final class QuantityFormat {
+
+    /** The highest number of calls per second from one Muster process. At higher rates the tool would influence its own measurements. */
+    public static final int RATE_LIMIT = 2_000;
+
+    /** The longest deadline of a call. A longer one would hide how long a client is blocked by a single call. */
+    public static final Duration DEADLINE_LIMIT = Duration.ofSeconds(1);
 
     /** The maximum duration of a drill, including the time that it waits. */
     public static final Duration DRILL_LIMIT = Duration.ofMinutes(30);
@@ -25,13 +30,13 @@ public final class QuantityFormat {
             text -> duration(text).filter(length -> length.compareTo(DRILL_LIMIT) <= 0));
 
     /** The deadline of a call. */
-    public static final FormattedShape<Duration> DEADLINE = lengthUpTo(LoadSettings.DEADLINE_LIMIT);
+    public static final FormattedShape<Duration> DEADLINE = lengthUpTo(DEADLINE_LIMIT);
 
     /** A rate such as {@code 200/s}. */
     public static final FormattedShape<Integer> RATE = new FormattedShape<>(
-            "calls per second such as 200/s, at most %d/s".formatted(LoadSettings.RATE_LIMIT),
+            "calls per second such as 200/s, at most %d/s".formatted(RATE_LIMIT),
             Pattern.compile("^[1-9][0-9]{0,5} ?/ ?s$"),
-            text -> Optional.of(number(text)).filter(rate -> rate <= LoadSettings.RATE_LIMIT));
+            text -> Optional.of(number(text)).filter(rate -> rate <= RATE_LIMIT));
 
     /** A percentage such as {@code 50%}. */
     public static final FormattedShape<Integer> PERCENT = new FormattedShape<>(

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import org.junit.jupiter.api.Test;
 
 /** The fake store keeps the contract of every store, and breaks it only in the way that a test requests. */
@@ -32,7 +32,7 @@ final class FakeStoreTest extends StoreContract {
     }
 
     private CompletableFuture<Outcome> write(Client client, long op) {
-        return client.send(new Call(op, Operation.Kind.WRITE, "k", "v" + op, null), LoadSettings.DEADLINE_LIMIT);
+        return client.send(new Call(op, Operation.Kind.WRITE, "k", "v" + op, null), QuantityFormat.DEADLINE_LIMIT);
     }
 
     @Test

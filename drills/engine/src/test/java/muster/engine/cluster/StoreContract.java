@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Balances;
 import muster.engine.history.LeadershipView;
 import muster.engine.history.Member;
@@ -22,6 +21,7 @@ import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RefusalCode;
 import muster.engine.history.StatusSample;
 import muster.engine.history.Transfer;
+import muster.engine.shape.QuantityFormat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -203,10 +203,10 @@ public abstract class StoreContract {
                 String transfer = new Transfer("a" + i % 3, "a" + (i + 1 + i % 2) % 3, i + 1).text();
                 transfers.add(client.send(
                         new Call(i, Operation.Kind.TRANSFER, Call.ALL_ACCOUNTS, transfer, null),
-                        LoadSettings.DEADLINE_LIMIT));
+                        QuantityFormat.DEADLINE_LIMIT));
                 snapshots.add(client.send(
                         new Call(1_000 + i, Operation.Kind.SNAPSHOT, Call.ALL_ACCOUNTS, null, null),
-                        LoadSettings.DEADLINE_LIMIT));
+                        QuantityFormat.DEADLINE_LIMIT));
                 if (i % 8 == 7) {
                     transfers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }
@@ -233,7 +233,7 @@ public abstract class StoreContract {
         try (Client client = store().open(run, members().getFirst())) {
             for (int i = 0; i < writes; i++) {
                 answers.add(client.send(
-                        new Call(i, Operation.Kind.WRITE, "k" + i % 7, "v" + i, null), LoadSettings.DEADLINE_LIMIT));
+                        new Call(i, Operation.Kind.WRITE, "k" + i % 7, "v" + i, null), QuantityFormat.DEADLINE_LIMIT));
                 if ((i + 1) % writesUnderWay() == 0) {
                     answers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 }
@@ -265,7 +265,7 @@ public abstract class StoreContract {
         String other = run + "0";
         store().prepare(other, LIMIT);
         try (Client client = store().open(other, members().getFirst())) {
-            acked(client.send(new Call(0, Operation.Kind.WRITE, "k0", "other", null), LoadSettings.DEADLINE_LIMIT)
+            acked(client.send(new Call(0, Operation.Kind.WRITE, "k0", "other", null), QuantityFormat.DEADLINE_LIMIT)
                     .get(10, TimeUnit.SECONDS));
         }
         acked(call(members().getFirst(), Operation.Kind.WRITE, "k0", "v1", null));
@@ -283,11 +283,11 @@ public abstract class StoreContract {
         Client client = store().open(run, members().getFirst());
         acked(outcome(client, Operation.Kind.WRITE, "k0", "v1", null));
         CompletableFuture<Outcome> underWay = client.send(
-                new Call(ops.getAndIncrement(), Operation.Kind.WRITE, "k0", "v2", null), LoadSettings.DEADLINE_LIMIT);
+                new Call(ops.getAndIncrement(), Operation.Kind.WRITE, "k0", "v2", null), QuantityFormat.DEADLINE_LIMIT);
         client.close();
         underWay.get(5, TimeUnit.SECONDS);
         CompletableFuture<Outcome> after = client.send(
-                new Call(ops.getAndIncrement(), Operation.Kind.READ, "k0", null, null), LoadSettings.DEADLINE_LIMIT);
+                new Call(ops.getAndIncrement(), Operation.Kind.READ, "k0", null, null), QuantityFormat.DEADLINE_LIMIT);
         assertThat(after.get(5, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
@@ -336,7 +336,8 @@ public abstract class StoreContract {
     private Outcome outcome(
             Client client, Operation.Kind kind, String key, @Nullable String argument, @Nullable String expected)
             throws Exception {
-        return client.send(new Call(ops.getAndIncrement(), kind, key, argument, expected), LoadSettings.DEADLINE_LIMIT)
+        return client.send(
+                        new Call(ops.getAndIncrement(), kind, key, argument, expected), QuantityFormat.DEADLINE_LIMIT)
                 .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 

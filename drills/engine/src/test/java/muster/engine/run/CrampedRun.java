@@ -6,6 +6,7 @@ import muster.engine.drill.LoadSettings;
 import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.ScriptedSite;
+import muster.engine.shape.QuantityFormat;
 
 /**
  * Runs a leader kill in a process with a file size limit, which was set before the process started. Prints each script that was run, the
@@ -25,7 +26,7 @@ final class CrampedRun {
             return journal && script.startsWith("bit") ? new Shell.Result(0, longWords, "") : result;
         });
         LoadSettings busy =
-                new LoadSettings(9, journal ? 100 : LoadSettings.RATE_LIMIT, 16, 50, 0, Rehearsal.USUAL.deadline());
+                new LoadSettings(9, journal ? 100 : QuantityFormat.RATE_LIMIT, 16, 50, 0, Rehearsal.USUAL.deadline());
         try {
             rehearsal.run(site, Rehearsal.leaderKill(busy, java.time.Duration.ofSeconds(20)));
         } catch (UserException e) {

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.StatusSample;
+import muster.engine.shape.QuantityFormat;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.error.KubernetesError;
@@ -171,7 +171,7 @@ final class KubernetesStoreTest {
     private Outcome send(Operation.Kind kind, @Nullable String argument, @Nullable String expected) throws Exception {
         try (Client client = store.open("run-1", server)) {
             CompletableFuture<Outcome> answer =
-                    client.send(new Call(3, kind, "k0", argument, expected), LoadSettings.DEADLINE_LIMIT);
+                    client.send(new Call(3, kind, "k0", argument, expected), QuantityFormat.DEADLINE_LIMIT);
             return answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
     }

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
+import muster.engine.shape.QuantityFormat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,7 +78,7 @@ final class PodStoreTest {
 
     private static Outcome ask(Client client, long op, Operation.Kind kind, @Nullable String argument)
             throws Exception {
-        return client.send(new Call(op, kind, "k0", argument, null), LoadSettings.DEADLINE_LIMIT)
+        return client.send(new Call(op, kind, "k0", argument, null), QuantityFormat.DEADLINE_LIMIT)
                 .get(10, TimeUnit.SECONDS);
     }
 }

@@ -15,13 +15,13 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WriteAccounting;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Event;
 import muster.engine.history.Evidence;
 import muster.engine.history.EvidenceBuilder;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrite;
+import muster.engine.shape.QuantityFormat;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.Tag;
@@ -103,7 +103,7 @@ class PowerCutTest {
                 String key = "k" + id % 4;
                 String value = "v" + id;
                 Outcome outcome = client.send(
-                                new Call(id, Operation.Kind.WRITE, key, value, null), LoadSettings.DEADLINE_LIMIT)
+                                new Call(id, Operation.Kind.WRITE, key, value, null), QuantityFormat.DEADLINE_LIMIT)
                         .get(10, TimeUnit.SECONDS);
                 assertThat(outcome).isInstanceOf(Outcome.Acked.class);
                 long at = id * 1_000_000;

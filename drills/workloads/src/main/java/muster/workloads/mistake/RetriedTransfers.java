@@ -10,11 +10,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.drill.LoadSettings;
 import muster.engine.history.Member;
 import muster.engine.history.Operation;
 import muster.engine.history.Outcome;
 import muster.engine.history.StoreKind;
+import muster.engine.shape.QuantityFormat;
 import muster.engine.workload.Binding;
 import muster.engine.workload.Caller;
 import muster.engine.workload.ComparedWorkload;
@@ -153,7 +153,7 @@ public record RetriedTransfers() implements ComparedWorkload {
                 failures = outcome.acknowledged() ? 0 : failures + 1;
                 timeOuts.addAndGet(outcome instanceof Outcome.Unknown ? 1 : 0);
                 if (failures >= MOST_ABANDONED) {
-                    Thread.sleep(LoadSettings.DEADLINE_LIMIT);
+                    Thread.sleep(QuantityFormat.DEADLINE_LIMIT);
                     context.waitWhile(() -> context.provocation().isPresent());
                 }
             } while (!outcome.acknowledged() && !context.variant().equals(NO_RETRY) && context.running());
