@@ -8,7 +8,7 @@ home=$(cd -P -- "$(dirname -- "$0")/../.." && pwd -P)
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/reading.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
 classes drills/engine
-"$java_home/bin/java" -cp "$class_path" muster.engine.history.LongRun "$scratch/run" "${1:-1800}" "${2:-2000}"
+"$java_home/bin/java" -cp "$class_path" muster.engine.evidence.LongRun "$scratch/run" "${1:-1800}" "${2:-2000}"
 cp "$home/drills/catalog/etcd-leader-kill.yaml" "$scratch/run/drill.yaml"
 du -h "$scratch/run/history.jsonl"
 export MUSTER_STATE_HOME="$scratch/state"

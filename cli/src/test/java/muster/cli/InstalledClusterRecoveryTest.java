@@ -14,7 +14,7 @@ import java.util.concurrent.CancellationException;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.recover.EtcdRecovery;
 import muster.kubernetes.recover.PlannedStep;

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.error.Exit;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.engine.run.StateLock;
 import muster.lab.Lab;
 import muster.lab.LabSpec;

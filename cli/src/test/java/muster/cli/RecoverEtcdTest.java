@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.recover.RecoveryEntry;
 import muster.kubernetes.recover.RecoveryJournal;

@@ -56,7 +56,7 @@ class ReleasedInterfaceTest {
             Map.entry("engine.report.ElectionTimes", List.of("elections")),
             Map.entry("engine.report.RingResult", List.of("node ring")),
             Map.entry("cli.command.NodeCommand$New$NewStarter", List.of("node new")),
-            Map.entry("engine.run.Plan", List.of("plan")),
+            Map.entry("engine.plan.Plan", List.of("plan")),
             Map.entry("study.progress.StudyProgress", List.of("progress")),
             Map.entry("cli.command.ReconcileCommand$JsonOutput", List.of("reconcile")),
             Map.entry("sites.recovery.KeptCopies$Listing", List.of("reconcile list")),

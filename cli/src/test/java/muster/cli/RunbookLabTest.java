@@ -17,7 +17,7 @@ import muster.cli.rehearsal.PageCommandRunner;
 import muster.cli.screen.Style;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.lab.Lab;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -15,7 +15,7 @@ import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.cluster.StoreDriver;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

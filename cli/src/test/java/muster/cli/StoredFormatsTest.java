@@ -32,14 +32,14 @@ class StoredFormatsTest {
 
     /** The type of each file, or of its lines. By name, because some of these types are private. */
     private static final Map<String, String> FILES = new TreeMap<>(Map.ofEntries(
-            Map.entry("commands", "muster.engine.history.TypedCommand"),
+            Map.entry("commands", "muster.engine.evidence.TypedCommand"),
             Map.entry("exam", "muster.study.exam.ExamRecord"),
             Map.entry("exercise", "muster.study.exam.ExerciseResult"),
-            Map.entry("journal", "muster.engine.history.JournalEntry"),
+            Map.entry("journal", "muster.engine.evidence.JournalEntry"),
             Map.entry("k3s-lab", "muster.lab.k3s.K3sFacts"),
             Map.entry("lab", "muster.lab.LabFacts"),
             Map.entry("ledger", "muster.engine.fault.Ledger$Line"),
-            Map.entry("messages", "muster.engine.history.NodeEvent"),
+            Map.entry("messages", "muster.engine.evidence.NodeEvent"),
             Map.entry("ring", "muster.engine.report.RingResult"),
             Map.entry("metric-receivers", "muster.cli.run.LastingReceivers"),
             Map.entry("progress", "muster.study.progress.ManualTicks"),
@@ -47,13 +47,13 @@ class StoredFormatsTest {
             Map.entry("recovery", "muster.kubernetes.recover.RecoveryEntry"),
             Map.entry("report", "muster.engine.report.Findings"),
             Map.entry("runbook-recording", "muster.pages.runbook.RunbookRecording"),
-            Map.entry("server-logs", "muster.engine.history.ServerLog"),
-            Map.entry("server-metrics", "muster.engine.history.MetricScrape"),
+            Map.entry("server-logs", "muster.engine.evidence.ServerLog"),
+            Map.entry("server-metrics", "muster.engine.member.MetricScrape"),
             Map.entry("site", "muster.sites.registry.SiteEntry"),
             Map.entry("site-lock", "muster.engine.fault.LockRecord$Holder"),
             Map.entry("site-nodes", "muster.sites.registry.SiteRegistry$KnownNodes"),
-            Map.entry("views", "muster.engine.history.StatusSample"),
-            Map.entry("workload", "muster.engine.run.WorkloadRecord$KeyLocation")));
+            Map.entry("views", "muster.engine.member.StatusSample"),
+            Map.entry("workload", "muster.engine.run.load.WorkloadRecord$KeyLocation")));
 
     @Test
     void storedNames_arePinned() throws IOException, ClassNotFoundException {

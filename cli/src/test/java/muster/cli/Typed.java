@@ -10,7 +10,7 @@ import java.util.Map;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 
 /**
  * The result of a command.

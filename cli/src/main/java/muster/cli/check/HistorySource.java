@@ -17,8 +17,8 @@ import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.FileErrors;
 import muster.engine.error.UserException;
+import muster.engine.evidence.StateFolder;
 import muster.engine.history.RunHistoryReader;
-import muster.engine.history.StateFolder;
 import org.jspecify.annotations.Nullable;
 
 /**

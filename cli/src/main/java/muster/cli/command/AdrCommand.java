@@ -24,7 +24,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.DrillDecision;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.report.JudgedRun;
 import muster.pages.decision.AdrFile;
 import muster.pages.decision.AdrFolder;

@@ -10,7 +10,7 @@ import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.study.exam.ExamRecord;
 import muster.study.exam.Grade;

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.sites.SiteContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -21,7 +21,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.run.StateLock;
 import muster.postgres.RunAcknowledgements;

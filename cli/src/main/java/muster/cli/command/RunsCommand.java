@@ -13,7 +13,7 @@ import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import picocli.CommandLine.Command;

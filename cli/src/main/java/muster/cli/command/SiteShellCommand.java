@@ -6,7 +6,7 @@ import java.io.FileOutputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import muster.cli.context.InteractiveProgram;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.sites.SiteShell;
 import muster.study.exam.CommandLog;
 import muster.study.site.RecordedShell;

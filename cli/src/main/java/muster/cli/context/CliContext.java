@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import muster.catalog.DrillFolder;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
-import muster.engine.history.Passwords;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.Passwords;
+import muster.engine.evidence.StateFolder;
 import muster.lab.MachineNetwork;
 import muster.sites.SiteContext;
 

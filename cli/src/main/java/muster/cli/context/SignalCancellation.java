@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Event;
+import muster.engine.evidence.Event;
 import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 

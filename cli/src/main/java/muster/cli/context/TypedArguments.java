@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Passwords;
+import muster.engine.evidence.Passwords;
 
 /**
  * The command line as the user typed it. An error suggests a corrected copy as the next command.

@@ -12,7 +12,7 @@ import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ErrorMessage;
 import muster.engine.error.UserException;
-import muster.engine.history.Passwords;
+import muster.engine.evidence.Passwords;
 import muster.engine.shape.SpellingSuggestion;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import muster.cli.run.AttendedRun;
 import muster.cli.screen.ExamScreen;
 import muster.engine.drill.Drill;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 
 /** The servers on which a candidate does the tasks of an exam. */
 public interface ExamCluster {

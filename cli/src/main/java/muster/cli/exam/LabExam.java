@@ -7,7 +7,7 @@ import muster.cli.context.CliContext;
 import muster.cli.run.AttendedRun;
 import muster.cli.screen.ExamScreen;
 import muster.engine.drill.Drill;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.lab.Lab;
 import muster.study.site.ReferenceSolution;
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import muster.cli.run.LiveRun;
 import muster.cli.screen.ExamScreen;
 import muster.engine.error.CodedException;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 import muster.study.exam.Grade;
 
 /**

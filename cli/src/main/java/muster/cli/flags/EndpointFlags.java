@@ -16,7 +16,7 @@ import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.etcd.EtcdAccess;
 import muster.etcd.EtcdAddress;
 import muster.etcd.EtcdLogin;

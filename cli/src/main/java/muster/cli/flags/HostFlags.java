@@ -11,7 +11,7 @@ import java.util.Map;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.site.ServerUnit;
 import muster.sites.registry.PlainHosts;
 import org.jspecify.annotations.Nullable;

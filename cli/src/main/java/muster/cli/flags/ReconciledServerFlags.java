@@ -6,7 +6,7 @@ import muster.cli.context.TypedArguments;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.recovery.ReconciledServers;
 import muster.sites.recovery.SshServers;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package muster.cli.flags;
 
 import muster.cli.context.CliContext;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import picocli.CommandLine.Parameters;
 
 /** The recorded run that a command reads. */

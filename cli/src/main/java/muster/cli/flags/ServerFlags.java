@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import muster.cli.context.CliError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.ServerAddress;
 import muster.postgres.connection.TypedAddresses;
 import picocli.CommandLine.Option;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import muster.cli.context.Terminal;
 import muster.engine.command.ForeignText;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.telemetry.trace.TraceCollector;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.ForeignText;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.reconcile.ReconcileListener;
 import muster.postgres.reconcile.ReconcileStep;
 import muster.postgres.reconcile.survey.ComparisonProgress;

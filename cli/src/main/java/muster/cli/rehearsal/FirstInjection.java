@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
 
 /** Waits for the first injection of a running drill, and for the faults that are injected into the same members meanwhile. */
 final class FirstInjection implements Consumer<JournalEntry> {

@@ -1,7 +1,7 @@
 package muster.cli.rehearsal;
 
 import java.util.List;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 
 /**
  * A page whose commands ran while its failure was measured.

@@ -13,8 +13,8 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.RunbookStep;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
 

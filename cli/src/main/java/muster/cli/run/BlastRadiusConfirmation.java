@@ -5,7 +5,7 @@ import muster.cli.context.CliError;
 import muster.cli.context.TerminalPrompt;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.run.Plan;
+import muster.engine.plan.Plan;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for the site's name before a drill that exceeds the cluster's fault tolerance. */

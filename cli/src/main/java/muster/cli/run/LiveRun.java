@@ -3,9 +3,9 @@ package muster.cli.run;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.Evidence;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.ServerLog;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ServerLog;
+import muster.engine.member.LeadershipView;
 
 /** An attended run while it goes on. Reading it does not affect the run. Thread-safe. */
 public interface LiveRun {

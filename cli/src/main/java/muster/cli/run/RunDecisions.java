@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import muster.catalog.DrillReader;
 import muster.cli.context.CliContext;
 import muster.engine.drill.DrillDecision;
-import muster.engine.history.RunFacts;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFacts;
+import muster.engine.evidence.RunFolder;
 import muster.engine.report.JudgedRun;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 

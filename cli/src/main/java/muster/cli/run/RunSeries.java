@@ -14,7 +14,7 @@ import muster.engine.drill.Observation;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.fault.DiskFull;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Findings;
 import muster.lab.DiskLimit;
 import muster.lab.Lab;

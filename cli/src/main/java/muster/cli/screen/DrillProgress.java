@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.StatusSample;
-import muster.engine.history.Terminology;
-import muster.engine.run.LiveStats;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
+import muster.engine.member.StatusSample;
+import muster.engine.member.Terminology;
+import muster.engine.run.monitor.LiveStats;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the progress of a run: one line for each complete step, and on a terminal a live line for the current step. */

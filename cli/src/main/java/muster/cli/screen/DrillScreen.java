@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
-import muster.engine.run.Plan;
+import muster.engine.plan.Plan;
 import muster.pages.decision.RunOptions;
 import muster.pages.runbook.PageBlocks;
 import muster.pages.runbook.SiteKind;

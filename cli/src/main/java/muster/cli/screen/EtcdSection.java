@@ -3,8 +3,8 @@ package muster.cli.screen;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.check.Quantities;
-import muster.engine.history.Timers;
-import muster.engine.run.ClusterStatus;
+import muster.engine.member.Timers;
+import muster.engine.run.monitor.ClusterStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Describes an etcd cluster. */

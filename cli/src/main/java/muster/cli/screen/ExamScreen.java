@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.registry.SiteEntry;
 import muster.study.exam.ExamRecord;
 import muster.study.exam.ExamTask;

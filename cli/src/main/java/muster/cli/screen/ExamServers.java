@@ -3,7 +3,7 @@ package muster.cli.screen;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.registry.SiteEntry;
 
 /**

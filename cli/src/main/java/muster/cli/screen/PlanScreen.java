@@ -1,8 +1,8 @@
 package muster.cli.screen;
 
 import java.util.stream.Collectors;
-import muster.engine.history.Prediction;
-import muster.engine.run.Plan;
+import muster.engine.member.Prediction;
+import muster.engine.plan.Plan;
 
 /** Shows the plan of a drill. */
 public final class PlanScreen {

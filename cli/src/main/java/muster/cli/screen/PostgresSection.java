@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.kubernetes.postgres.PostgresPod;
 import muster.postgres.status.PostgresFinding;
 import muster.postgres.status.PostgresStatus;

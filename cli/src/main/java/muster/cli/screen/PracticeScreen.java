@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.registry.SiteEntry;
 import muster.study.exam.ExamView;
 import muster.study.exam.IncidentLesson;

@@ -1,7 +1,7 @@
 package muster.cli.screen;
 
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
-import muster.engine.history.Interval;
 import muster.engine.report.Findings;
 
 /** Shows the secondary workloads of a drill, and the events of all workloads in one timeline. */

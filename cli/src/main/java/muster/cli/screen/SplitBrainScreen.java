@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import muster.checker.verdict.VerdictKind;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.reconcile.salvage.SalvageReport;
 import muster.postgres.reconcile.standby.LosingNode;
 import muster.postgres.reconcile.standby.Precondition;

@@ -3,7 +3,7 @@ package muster.cli.screen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.sites.status.StatusDocument;
 
 /** Shows the status of any site: what its nodes report, and then each store. */

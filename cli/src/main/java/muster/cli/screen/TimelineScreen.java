@@ -1,7 +1,7 @@
 package muster.cli.screen;
 
 import java.util.Locale;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import muster.telemetry.timeline.EventTimeline;
 import muster.telemetry.timeline.EventTimeline.Item;
 import muster.telemetry.timeline.EventTimeline.Source;

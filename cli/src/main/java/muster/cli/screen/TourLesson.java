@@ -2,7 +2,7 @@ package muster.cli.screen;
 
 import java.util.Optional;
 import muster.checker.verdict.VerdictKind;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import muster.engine.report.Findings;
 
 /** The drills of the tour, in order. Each has a lesson, which it teaches only if the run shows it. */

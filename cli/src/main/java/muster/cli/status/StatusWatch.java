@@ -17,7 +17,7 @@ import muster.cli.screen.LiveDisplay;
 import muster.cli.screen.RoleHistory;
 import muster.cli.screen.StatusScreen;
 import muster.engine.json.Json;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.postgres.status.PostgresStatus;
 import muster.sites.status.StatusDocument;
 import muster.sites.status.StatusSource;

@@ -16,7 +16,7 @@ import java.util.Set;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.study.exam.Incident;
 import muster.study.site.PracticeCluster;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package muster.cli.paste;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.lab.Lab;
 import muster.lab.LabSpec;
 import muster.lab.TimerProfile;

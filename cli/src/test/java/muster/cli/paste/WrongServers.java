@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import muster.catalog.DrillFolder;
 import muster.catalog.SourcedDrill;
 import muster.engine.drill.Drill;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;

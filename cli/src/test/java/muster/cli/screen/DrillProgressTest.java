@@ -6,8 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
 import org.junit.jupiter.api.Test;
 
 class DrillProgressTest {

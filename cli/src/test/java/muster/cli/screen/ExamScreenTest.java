@@ -6,7 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.registry.SiteEntry;
 import org.junit.jupiter.api.Test;
 

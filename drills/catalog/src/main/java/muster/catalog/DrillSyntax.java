@@ -16,7 +16,7 @@ import muster.engine.drill.DrillDecision;
 import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.shape.Choice;
 import muster.engine.shape.ConvertedShape;
 import muster.engine.shape.Field;

@@ -27,20 +27,31 @@ class PackageRulesTest {
             Map.entry("yaml", List.of()),
             Map.entry("json", List.of("command")),
             Map.entry("error", List.of("command")),
-            Map.entry("history", List.of("command", "error")),
-            Map.entry("cluster", List.of("history", "command", "error")),
-            Map.entry("fault", List.of("cluster", "history", "command", "error")),
-            Map.entry("check", List.of("history")),
             Map.entry("shape", List.of("yaml")),
-            Map.entry("workload", List.of("shape", "check", "cluster", "history", "command")),
-            Map.entry("drill", List.of("history", "fault", "check", "workload")),
-            Map.entry("run", List.of("drill", "workload", "fault", "cluster", "history", "command", "error")),
-            Map.entry("report", List.of("drill", "workload", "check", "history")));
+            Map.entry("storage", List.of("member", "command", "error")),
+            Map.entry("call", List.of("command")),
+            Map.entry("member", List.of("command")),
+            Map.entry("history", List.of("call", "storage", "command", "error")),
+            Map.entry("evidence", List.of("history", "call", "member", "storage", "command", "error")),
+            Map.entry("cluster", evidenceAnd("command", "error")),
+            Map.entry("fault", evidenceAnd("cluster", "storage", "command", "error")),
+            Map.entry("check", evidenceAnd()),
+            Map.entry("workload", evidenceAnd("shape", "check", "cluster", "command")),
+            Map.entry("drill", evidenceAnd("shape", "fault", "check", "workload")),
+            Map.entry("plan", evidenceAnd("drill", "workload", "fault", "cluster", "command", "error")),
+            Map.entry(
+                    "run", evidenceAnd("plan", "drill", "workload", "fault", "cluster", "storage", "command", "error")),
+            Map.entry("report", evidenceAnd("drill", "workload", "check")));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_JARS)
             .importPackages("muster.engine");
+
+    private static List<String> evidenceAnd(String... others) {
+        return Stream.concat(Stream.of("evidence", "history", "call", "member"), Stream.of(others))
+                .toList();
+    }
 
     static Stream<String> packages() {
         return ALLOWED.keySet().stream().sorted();
@@ -63,6 +74,7 @@ class PackageRulesTest {
                 .toArray(String[]::new);
         String[] outside = {
             "java..",
+            "javax.net..",
             "org.jspecify..",
             "muster.checker..",
             part.equals("yaml") ? "org.snakeyaml.." : "java..",

@@ -11,7 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a member did not report its status, and what to change. */

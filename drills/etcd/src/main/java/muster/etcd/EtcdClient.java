@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.PendingCalls;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Optional;
 import muster.engine.cluster.CertificateExpiry;
 import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the problems of a cluster from its members' answers. Performs no I/O. */

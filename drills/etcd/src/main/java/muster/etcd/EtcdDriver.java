@@ -6,8 +6,8 @@ import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreDriver;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
-import muster.engine.history.StoreKind;
+import muster.engine.member.Member;
+import muster.engine.member.StoreKind;
 
 /** Opens the lab's etcd, which has no TLS. */
 public final class EtcdDriver implements StoreDriver {

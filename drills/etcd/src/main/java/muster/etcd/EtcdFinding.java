@@ -2,7 +2,7 @@ package muster.etcd;
 
 import muster.engine.command.Advice;
 import muster.engine.json.StoredNames;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

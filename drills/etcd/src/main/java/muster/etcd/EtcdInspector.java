@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.call.Outcome;
 import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Outcome;
-import muster.engine.run.ClusterStatus;
-import muster.engine.run.Endpoints;
+import muster.engine.run.monitor.ClusterStatus;
+import muster.engine.run.monitor.Endpoints;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package muster.etcd;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /**
  * The fields of etcd's response to {@code Maintenance.Status}.

@@ -5,9 +5,9 @@ import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 
 /**

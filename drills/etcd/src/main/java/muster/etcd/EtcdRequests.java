@@ -10,9 +10,9 @@ import io.etcd.jetcd.options.PutOption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.cluster.Request;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.cluster.Store;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RecoveredWrites;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package muster.etcd;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import muster.engine.history.Quorum;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Quorum;
+import muster.engine.member.StatusSample;
 
 /** Describes the status of a cluster in a few words. */
 record EtcdStatusText(Membership membership, RaftView raft, List<EtcdFinding> findings, MemberNames names) {

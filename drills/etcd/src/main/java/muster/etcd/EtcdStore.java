@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.call.TraceContext;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
-import muster.engine.history.StoreKind;
-import muster.engine.history.TraceContext;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
+import muster.engine.member.StoreKind;
 import org.jspecify.annotations.Nullable;
 
 /**

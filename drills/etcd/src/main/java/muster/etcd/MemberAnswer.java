@@ -1,9 +1,9 @@
 package muster.etcd;
 
 import java.util.Set;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Outcome;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

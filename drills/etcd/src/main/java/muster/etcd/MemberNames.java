@@ -3,7 +3,7 @@ package muster.etcd;
 import io.etcd.jetcd.Response;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import muster.engine.history.LogPosition;
+import muster.engine.call.LogPosition;
 
 /** Maps member ids to names, based on the members' own responses. A member has the same id until it loses its data. */
 final class MemberNames {

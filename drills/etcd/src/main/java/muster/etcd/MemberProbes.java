@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import muster.engine.cluster.ServedCertificates;
 import muster.engine.error.CodedException;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 
 /** Looks at each asked member beside etcd's API, in parallel: at its metrics and certificates, at a silent port, and at disputed data. */
 final class MemberProbes {

@@ -48,10 +48,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.StatusSample;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

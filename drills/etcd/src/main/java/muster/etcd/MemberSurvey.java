@@ -14,9 +14,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import muster.engine.call.Outcome;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * The members of one cluster, from etcd's own member list, each with the answer of its address. An answer counts once per member id, and only

@@ -2,7 +2,7 @@ package muster.etcd;
 
 import java.net.URI;
 import java.util.Optional;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Finds the address of a member's {@code listen-metrics-urls}, in plain text. */
 @FunctionalInterface

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import muster.engine.history.Quorum;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Quorum;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import muster.engine.cluster.DataDisk;
 import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 
 /** Finds what a member is running out of: quota, disk space, file descriptors, or the speed of its disk. Performs no I/O. */
 record ResourceDiagnosis(Membership membership, ProbedMembers probed, EtcdHosts hosts, EtcdSteps steps) {

@@ -1,6 +1,6 @@
 package muster.etcd;
 
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 
 /** The result of a request for a member's status. */
 sealed interface StatusReply {

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
+import muster.engine.drill.Target;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Checks before a drill that the known members are the whole cluster, with the same rules as {@code muster status}. A member that was added and never

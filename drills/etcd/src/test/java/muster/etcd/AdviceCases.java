@@ -1,6 +1,7 @@
 package muster.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,10 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import muster.engine.history.Member;
 import muster.engine.json.StoredNames;
-import muster.engine.run.ClusterStatus;
-import muster.engine.run.Endpoints;
+import muster.engine.member.Member;
+import muster.engine.run.monitor.ClusterStatus;
+import muster.engine.run.monitor.Endpoints;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestInfo;

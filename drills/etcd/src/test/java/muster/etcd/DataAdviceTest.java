@@ -1,13 +1,14 @@
 package muster.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import muster.engine.history.ByteSize;
-import muster.engine.history.Member;
-import muster.engine.run.ClusterStatus;
+import muster.engine.member.Member;
+import muster.engine.run.monitor.ClusterStatus;
+import muster.engine.storage.ByteSize;
 import muster.etcd.EtcdFinding.Kind;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.StatusSample;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,6 +1,7 @@
 package muster.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -8,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.Member;
-import muster.engine.history.Quorum;
-import muster.engine.run.ClusterStatus;
-import muster.engine.run.Endpoints;
+import muster.engine.member.Member;
+import muster.engine.member.Quorum;
+import muster.engine.run.monitor.ClusterStatus;
+import muster.engine.run.monitor.Endpoints;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

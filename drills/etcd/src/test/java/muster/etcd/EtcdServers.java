@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 

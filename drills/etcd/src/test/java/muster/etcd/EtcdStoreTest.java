@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreContract;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -30,9 +30,9 @@ import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.StatusSample;
-import muster.engine.run.Planner;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.StatusSample;
+import muster.engine.plan.Planner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ final class KineTest {
 
     private final MemberQuery query = new MemberQuery(null, new MemberNames());
     private Server server;
-    private muster.engine.history.Member member;
+    private muster.engine.member.Member member;
 
     @BeforeEach
     void serve() throws IOException {
@@ -53,7 +53,7 @@ final class KineTest {
                 .addService(new Cluster())
                 .build()
                 .start();
-        member = new muster.engine.history.Member("n1", "n1", URI.create("http://127.0.0.1:" + server.getPort()));
+        member = new muster.engine.member.Member("n1", "n1", URI.create("http://127.0.0.1:" + server.getPort()));
     }
 
     @AfterEach

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** A fake server on the loopback interface: the test defines how it handles each connection, and all that it receives is recorded. */
 final class TcpListener implements AutoCloseable {

@@ -16,7 +16,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.engine.json.Json;
 
 /** A running lab. */

@@ -16,8 +16,8 @@ import muster.engine.error.UserException;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
-import muster.engine.history.Folders;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
+import muster.engine.storage.Folders;
 
 /**
  * The paths of a lab's files.

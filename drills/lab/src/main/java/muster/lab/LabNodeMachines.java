@@ -10,7 +10,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The lab's machines for the user's own program. Each has a folder that survives a kill, and that is emptied for each drill. */
 final class LabNodeMachines implements ProgramHosts {

@@ -9,7 +9,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Builds the fault scripts for a PostgreSQL server. Every recovery ends with {@code rejoin}: while a server was away another may have become the

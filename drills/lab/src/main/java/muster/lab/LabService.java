@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.fault.FaultSupport;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** What runs on the machines of a lab. Each service has its own names and addresses for its members. */
 public enum LabService {

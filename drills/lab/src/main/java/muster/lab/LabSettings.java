@@ -5,7 +5,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 
 /** Writes the settings for the lab's scripts: shell variables, one per line. */
 final class LabSettings {

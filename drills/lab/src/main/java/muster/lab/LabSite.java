@@ -16,9 +16,9 @@ import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
-import muster.engine.history.StoreKind;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.StoreKind;
+import muster.engine.member.Timers;
 import org.jspecify.annotations.Nullable;
 
 /** A lab that is up, as a site for one of its stores. It reaches its nodes from inside the lab and from outside alike. */

@@ -4,7 +4,7 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The separate file systems for the data of the lab's members, if the lab has them. */
 final class MemberDisks {

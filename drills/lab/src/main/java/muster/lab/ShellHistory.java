@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 
 /**
  * The commands that were typed in the shells on one member's node. bash writes each of them to a file with its time, as

@@ -1,7 +1,7 @@
 package muster.lab;
 
 import java.time.Duration;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 
 /** The timers of the lab's etcd members. */
 public enum TimerProfile {

@@ -12,7 +12,7 @@ import java.util.List;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

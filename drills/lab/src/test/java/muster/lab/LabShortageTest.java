@@ -15,7 +15,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

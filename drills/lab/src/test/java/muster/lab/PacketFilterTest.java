@@ -22,7 +22,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

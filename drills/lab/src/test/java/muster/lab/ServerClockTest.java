@@ -16,7 +16,7 @@ import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

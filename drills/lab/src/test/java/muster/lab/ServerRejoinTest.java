@@ -17,7 +17,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.TestCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

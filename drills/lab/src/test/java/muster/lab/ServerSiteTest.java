@@ -9,7 +9,7 @@ import muster.engine.cluster.Site;
 import muster.engine.cluster.SiteContract;
 import muster.engine.command.ShellCommand;
 import muster.engine.fault.SampleFaults;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 
 /**
  * Finds the message that shows whether a restarted node still knows its vote: a rival's request for the term in which it voted last. A

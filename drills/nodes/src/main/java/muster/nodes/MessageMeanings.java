@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import muster.engine.command.ForeignText;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.nodes.program.NodeMessage;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreDriver;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.nodes.program.NodeProgram;
 
 /**

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.ChecksummedLog;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.engine.json.Json;
+import muster.engine.storage.ChecksummedLog;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the events of the nodes until a run has a folder, and then writes them there. Thread-safe. */

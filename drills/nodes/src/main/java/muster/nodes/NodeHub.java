@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.nodes.program.NodeMessage;
 import muster.nodes.program.NodeMistake;
 import org.jspecify.annotations.Nullable;

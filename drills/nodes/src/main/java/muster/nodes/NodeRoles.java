@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import muster.engine.history.NodeEvent;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.NodeEvent;
+import muster.engine.member.StatusSample;
 
 /** Infers each node's role from the messages so far. A program cannot be asked: an unknown request would end it. Thread-safe. */
 final class NodeRoles {

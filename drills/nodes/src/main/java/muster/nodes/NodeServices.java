@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.nodes.program.NodeMessage;
 import org.jspecify.annotations.Nullable;
 

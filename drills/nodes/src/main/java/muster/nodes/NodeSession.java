@@ -10,12 +10,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Request;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import muster.nodes.program.NodeMessage;
 
 /**

@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.nodes.program.NodeMessage;
 import org.jspecify.annotations.Nullable;
 

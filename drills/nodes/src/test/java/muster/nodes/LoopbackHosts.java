@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import muster.engine.cluster.ProgramHosts;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Runs the real relays on loopback, in a folder laid out as the lab's. */
 final class LoopbackHosts implements ProgramHosts {

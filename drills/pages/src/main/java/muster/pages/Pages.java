@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Report;
 import muster.pages.markup.PageFile;

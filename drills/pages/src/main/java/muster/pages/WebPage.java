@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import muster.engine.report.Report;
 import muster.engine.workload.VariantComparison;
 import muster.pages.markup.Markdown;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Report;
 import muster.pages.markup.Markdown;
 import muster.pages.view.Attachments;

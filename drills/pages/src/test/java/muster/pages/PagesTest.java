@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;

@@ -4,7 +4,7 @@ import java.util.Set;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreDriver;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.postgres.connection.PostgresAccess;
 
 /** Opens the lab's PostgreSQL servers. */

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.call.TraceContext;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Evidence;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
-import muster.engine.history.StoreKind;
-import muster.engine.history.TraceContext;
-import muster.engine.run.Endpoints;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
+import muster.engine.member.StoreKind;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.RetentionSettings;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The PostgreSQL store: a primary and its streaming standbys.
  *
- * <p>The {@link muster.engine.history.LogPosition} of a write is the LSN after the write's own records and before its commit record, with
+ * <p>The {@link muster.engine.call.LogPosition} of a write is the LSN after the write's own records and before its commit record, with
  * the timeline on which they were inserted. The position of a read is the LSN up to which a primary had inserted, or a standby had
  * replayed. A former primary that does not know that it was replaced answers like any other primary. The checks have to detect that.
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
 import org.jspecify.annotations.Nullable;

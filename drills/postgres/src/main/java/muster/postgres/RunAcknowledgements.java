@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import muster.engine.history.Evidence;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
 import muster.postgres.reconcile.salvage.AcknowledgementLookup;
 import org.jspecify.annotations.Nullable;
 

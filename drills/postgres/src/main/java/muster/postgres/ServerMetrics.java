@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import muster.engine.history.Member;
-import muster.engine.history.MetricScrape;
+import muster.engine.member.Member;
+import muster.engine.member.MetricScrape;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
 

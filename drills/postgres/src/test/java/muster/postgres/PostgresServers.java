@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreContract;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

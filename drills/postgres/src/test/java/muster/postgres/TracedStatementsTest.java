@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.TraceContext;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.TraceContext;
 import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 import org.junit.jupiter.api.Tag;

@@ -14,13 +14,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.TraceContext;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.history.HistoryLog;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.TraceContext;
+import muster.engine.member.Member;
 import muster.engine.shape.QuantityFormat;
 import muster.postgres.connection.PostgresAccess;
 

@@ -1,7 +1,7 @@
 package muster.sites;
 
 import muster.engine.drill.Drill;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** The store or cluster that a drill breaks, with the names for the command line. The list of drills has a section for each. */
 public enum DrillGroup {

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.etcd.MetricsAddress;
 import muster.kubernetes.NodeAccess;
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import muster.engine.error.CodedException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.hosts.HostLocalAddress;
 import muster.sites.registry.PlainHosts;

@@ -3,9 +3,9 @@ package muster.sites;
 import java.time.Duration;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
-import muster.engine.history.LeadershipView;
+import muster.engine.member.LeadershipView;
 import muster.engine.run.RunContext;
-import muster.engine.run.StatusProbe;
+import muster.engine.run.monitor.StatusProbe;
 
 /**
  * A site with its open stores.

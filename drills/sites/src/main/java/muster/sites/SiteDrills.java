@@ -9,7 +9,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.HostFailoverDrill;
 import muster.engine.error.UserException;
 import muster.engine.fault.FaultSupport;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.kubernetes.site.ServerSupport;
 import muster.lab.LabService;
 import muster.sites.error.SiteError;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.sites.error.SiteError;
 import muster.sites.registry.PlainHosts;
 import muster.sites.registry.SiteEntry;

@@ -8,13 +8,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import muster.engine.call.Balances;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.Transfer;
 import muster.engine.check.register.ObservedValues;
-import muster.engine.history.Balances;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
-import muster.engine.history.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /**

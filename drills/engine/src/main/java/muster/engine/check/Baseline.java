@@ -3,9 +3,9 @@ package muster.engine.check;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import muster.engine.history.CallCount;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.call.CallCount;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

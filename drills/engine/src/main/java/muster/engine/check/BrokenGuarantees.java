@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import muster.engine.check.session.Guarantee;
 import muster.engine.check.session.GuaranteeResult;
 import muster.engine.check.session.Sessions;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * Exactly the listed session guarantees were violated for some client. This shows what a client experiences that reads from a lagging

@@ -1,7 +1,7 @@
 package muster.engine.check;
 
 import java.util.Optional;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /** A condition that a run must meet. Each check is a pure function of the evidence. */
 public sealed interface Check

@@ -2,8 +2,8 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
-import muster.engine.history.Evidence;
-import muster.engine.history.Prediction;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Prediction;
 
 /** An upper limit of a duration. */
 public sealed interface DurationLimit {

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Quorum;
-import muster.engine.history.Terminology;
+import muster.engine.member.Quorum;
+import muster.engine.member.Terminology;
 
 /**
  * Limits the number of elections since the first fault. Undecided in these cases:

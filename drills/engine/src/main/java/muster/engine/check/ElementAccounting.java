@@ -3,10 +3,10 @@ package muster.engine.check;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.RecoveredWrite;
 import muster.engine.history.RecoveredWrites;
 
 /**

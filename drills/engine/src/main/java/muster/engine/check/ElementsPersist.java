@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * Every element that was acknowledged or read persists: every later linearizable read returns it, and the read-back after recovery finds it

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /** Every fault was effective, and stayed so until its recovery. This check applies to every run that injects faults. */
 @JsonTypeName("fault-effective")

@@ -1,6 +1,6 @@
 package muster.engine.check;
 
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 
 /**
  * The longest time between two consecutive acknowledgements of calls of one kind.
@@ -9,7 +9,7 @@ import muster.engine.history.Interval;
  * @param window from the last acknowledgement before the gap to the first one after it; if there is none after it, to the last call
  * @param leastNanos the minimum length, reduced by Muster's own longest scheduling delay
  * @param mostNanos the maximum length, increased by Muster's own longest scheduling delay
- * @param first {@link muster.engine.history.Operation#id()} of the call whose acknowledgement ended the gap; -1 if none did
+ * @param first {@link muster.engine.call.Operation#id()} of the call whose acknowledgement ended the gap; -1 if none did
  * @param ended when the store gave that acknowledgement
  */
 public record Gap(long attempts, Interval window, long leastNanos, long mostNanos, long first, Interval ended) {

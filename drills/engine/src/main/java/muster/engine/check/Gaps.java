@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
-import muster.engine.history.Interval;
-import muster.engine.history.Operation;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
 import muster.engine.history.OperationList;
 
 /**

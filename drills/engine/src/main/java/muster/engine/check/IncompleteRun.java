@@ -1,8 +1,8 @@
 package muster.engine.check;
 
 import java.util.Optional;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /** Evaluates runs that did not complete. Such a run can prove that a check is broken, but not that it holds. */
 public final class IncompleteRun {

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import muster.engine.history.Evidence;
-import muster.engine.history.Evidence.FaultRecord;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.Evidence.FaultRecord;
 import muster.engine.history.OperationList;
 
 /**

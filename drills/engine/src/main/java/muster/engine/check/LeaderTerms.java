@@ -3,8 +3,8 @@ package muster.engine.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import muster.engine.history.Evidence;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.StatusSample;
 
 /**
  * The leaders of a run by term, according to the members' status. In raft a term has at most one leader, and a member that is reported as

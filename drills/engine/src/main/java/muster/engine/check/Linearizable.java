@@ -2,11 +2,11 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.stream.IntStream;
+import muster.engine.call.Operation;
 import muster.engine.check.register.LinearizabilityResult;
 import muster.engine.check.register.Registers;
 import muster.engine.check.register.Staleness;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

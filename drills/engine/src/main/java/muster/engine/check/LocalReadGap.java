@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
+import muster.engine.member.Member;
 
 /**
  * Limits how long a member does not answer local reads. For each member, with or without a fault, it measures the longest time between two

@@ -2,9 +2,9 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /**
  * No write was lost without a trace. Every acknowledged write that the store does not have after recovery, even if acknowledged with a

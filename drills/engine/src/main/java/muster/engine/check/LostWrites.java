@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import muster.engine.history.Evidence;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.RecoveredWrite;
 
 /**
  * Limits the number of acknowledged writes that the store does not have after recovery, whether they are lost or only exist in the

@@ -1,7 +1,7 @@
 package muster.engine.check;
 
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 
 /** Describes calls for people. */
 final class OperationText {

@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
-import muster.engine.history.Quorum;
-import muster.engine.history.StoreKind;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.Quorum;
+import muster.engine.member.StoreKind;
 
 /**
  * The time in which a majority was verified as down. It starts with the last fault that was needed for the quorum loss, when that fault was

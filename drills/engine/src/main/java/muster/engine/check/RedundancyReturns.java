@@ -2,8 +2,8 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /**
  * Full redundancy returned within the time limit of the drill. This check applies to every run that waits for it. Undecided if many calls

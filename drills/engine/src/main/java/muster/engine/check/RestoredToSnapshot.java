@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Operation;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

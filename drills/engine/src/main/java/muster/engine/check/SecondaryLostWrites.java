@@ -3,7 +3,7 @@ package muster.engine.check;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /** No secondary store lost an acknowledged write. This check applies to every run with a secondary store. */
 @JsonTypeName("secondary-lost-writes")

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.engine.history.CallCount;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Operation;
+import muster.engine.call.CallCount;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
 
 /**
  * Clients are served again in the last steady step, when no fault is active: at most one call in twenty fails, and every member that is

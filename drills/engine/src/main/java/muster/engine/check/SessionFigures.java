@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import muster.engine.call.Operation;
 import muster.engine.check.session.GuaranteeResult;
 import muster.engine.check.session.Sessions;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /** Formats the results of the session guarantees. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.check.session.GuaranteeResult;
 import muster.engine.check.session.Sessions;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * The four session guarantees (Terry et al. 1994) hold for clients that read from different servers. Every client reads its own earlier

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import muster.engine.call.Operation;
 import muster.engine.check.register.Staleness;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import muster.checker.search.IndexSort;
 import muster.checker.search.LongIntMap;
+import muster.engine.call.Balances;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Transfer;
 import muster.engine.check.register.ObservedValues;
-import muster.engine.history.Balances;
-import muster.engine.history.Evidence;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /**

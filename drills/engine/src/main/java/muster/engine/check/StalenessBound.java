@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import muster.engine.call.Operation;
 import muster.engine.check.register.ObservedValues;
 import muster.engine.check.register.StaleReads;
 import muster.engine.check.register.Staleness;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
 

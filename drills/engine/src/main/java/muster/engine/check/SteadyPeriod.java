@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.JournalEntry;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package muster.engine.check;
 
 import java.util.List;
 import muster.checker.verdict.VerdictKind;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 
 /** The result of a check. A check that could not be evaluated never passes: it is {@link Undecided}. */
 public sealed interface Verdict {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import muster.engine.history.Operation;
-import muster.engine.history.RecoveredWrite;
+import muster.engine.call.Operation;
+import muster.engine.call.RecoveredWrite;
 
 /** Collects the lines of a witness together with the ids of the calls that they name. Not thread-safe. */
 final class WitnessLines {

@@ -2,11 +2,11 @@ package muster.engine.check;
 
 import java.util.Objects;
 import java.util.function.IntPredicate;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
 import muster.engine.history.RecoveredWrites;
 
 /**

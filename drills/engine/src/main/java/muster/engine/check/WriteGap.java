@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

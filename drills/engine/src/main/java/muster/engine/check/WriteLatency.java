@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * How long a write took during a fault: the median of those that were acknowledged. Undecided if fewer than ten were, or if

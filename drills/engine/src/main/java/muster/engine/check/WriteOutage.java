@@ -2,8 +2,8 @@ package muster.engine.check;
 
 import java.util.Objects;
 import java.util.Optional;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 
 /**
  * The time in which no write could succeed, as proved by the verified faults.

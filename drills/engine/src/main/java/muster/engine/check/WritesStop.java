@@ -2,7 +2,7 @@ package muster.engine.check;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.Optional;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

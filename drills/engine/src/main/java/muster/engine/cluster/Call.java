@@ -1,6 +1,6 @@
 package muster.engine.cluster;
 
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the kind of operation
  * @param key the register or the element; {@link #ALL_ACCOUNTS} for transfers and snapshots. For a function, its scope: a name of lowercase
  *     letters, digits and hyphens. Functions of different scopes share no keys or tables
- * @param argument the value to write, or the text of a {@link muster.engine.history.Transfer}; unique within the run; null for reads
+ * @param argument the value to write, or the text of a {@link muster.engine.call.Transfer}; unique within the run; null for reads
  * @param expected for a compare-and-set, the value that the register must have; null otherwise
  * @param request for a function, what to send; null otherwise
  */

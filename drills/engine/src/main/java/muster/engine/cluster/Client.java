@@ -2,7 +2,7 @@ package muster.engine.cluster;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import muster.engine.history.Outcome;
+import muster.engine.call.Outcome;
 
 /**
  * One client's connection to one member. It never retries and never follows a redirect. It classifies each error once, as refused

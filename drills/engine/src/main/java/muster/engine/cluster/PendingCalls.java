@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import muster.engine.history.Outcome;
+import muster.engine.call.Outcome;
 
 /** The calls of one client that have no outcome yet. Closing it completes them with an unknown outcome. */
 public final class PendingCalls implements AutoCloseable {

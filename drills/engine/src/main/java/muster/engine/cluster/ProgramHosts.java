@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The machines of a site on which a drill starts the user's own program, each behind a relay. */
 public interface ProgramHosts {

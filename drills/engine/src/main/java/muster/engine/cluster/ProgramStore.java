@@ -2,7 +2,7 @@ package muster.engine.cluster;
 
 import java.io.Closeable;
 import java.io.IOException;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 
 /** A store whose members are the user's own program. Each run starts it anew, with empty folders; closing the store ends it. */
 public interface ProgramStore extends Store {
@@ -14,7 +14,7 @@ public interface ProgramStore extends Store {
     void start() throws InterruptedException;
 
     /**
-     * Writes every {@link muster.engine.history.NodeEvent} since the start to {@link RunFolder#messages}, until the result is closed.
+     * Writes every {@link muster.engine.evidence.NodeEvent} since the start to {@link RunFolder#messages}, until the result is closed.
      * Closing it also saves each member's log, and throws if an event could not be written.
      *
      * @param zeroNanos {@link System#nanoTime()} at the run's time zero

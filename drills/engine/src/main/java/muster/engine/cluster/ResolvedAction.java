@@ -1,6 +1,6 @@
 package muster.engine.cluster;
 
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * An operator's action on one member, as the member's site implements it. Unlike a {@link ResolvedFault} it is not reverted at the end of

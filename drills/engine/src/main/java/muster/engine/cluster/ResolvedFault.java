@@ -2,7 +2,7 @@ package muster.engine.cluster;
 
 import java.time.Duration;
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** A fault that can be injected into one member and recovered, as the member's site implements it. */
 public sealed interface ResolvedFault {

@@ -2,7 +2,7 @@ package muster.engine.cluster;
 
 import java.util.function.Function;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * The commands that inspect retained data: the copies that a node saved of a member's data before that data was removed. Every command runs

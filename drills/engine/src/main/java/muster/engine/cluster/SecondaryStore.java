@@ -1,8 +1,8 @@
 package muster.engine.cluster;
 
 import java.util.List;
-import muster.engine.history.Member;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**

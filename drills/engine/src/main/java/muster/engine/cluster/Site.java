@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Timers;
 import org.jspecify.annotations.Nullable;
 
 /** The machines that members run on, and how to reach them and inject faults there. Thread-safe. */

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import muster.engine.history.Evidence;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /**
  * The driver of one kind of store, such as etcd or PostgreSQL. Thread-safe.
@@ -19,7 +19,7 @@ import muster.engine.history.StatusSample;
  *
  * <p>An insert is a write under an unused key; if the key exists, the store refuses the insert and changes nothing. A transfer atomically
  * moves an amount from one account to another, and records its own id like every write; its value is its text. A snapshot returns the text
- * of {@link muster.engine.history.Balances}, or nothing while there are no accounts. A store without accounts refuses transfers and
+ * of {@link muster.engine.call.Balances}, or nothing while there are no accounts. A store without accounts refuses transfers and
  * snapshots.
  */
 public interface Store extends AutoCloseable {
@@ -55,7 +55,7 @@ public interface Store extends AutoCloseable {
     /**
      * Reads the member's own metrics, with the names and labels of the usual exporter for this store.
      *
-     * @return the value of each series, written as in {@link muster.engine.history.MetricScrape}; empty if the member did not answer in
+     * @return the value of each series, written as in {@link muster.engine.member.MetricScrape}; empty if the member did not answer in
      *     time. A store without metrics returns a map without series, and is not asked again
      * @throws InterruptedException if this thread is interrupted
      */

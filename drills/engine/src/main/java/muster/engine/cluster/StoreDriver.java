@@ -3,8 +3,8 @@ package muster.engine.cluster;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
-import muster.engine.history.Member;
-import muster.engine.history.StoreKind;
+import muster.engine.member.Member;
+import muster.engine.member.StoreKind;
 
 /**
  * Opens the stores of one module in the lab. The module names its driver in {@code META-INF/services}, so no other module refers to it. A

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.check.Check;
 import muster.engine.fault.RequestedSwitchover;
-import muster.engine.history.StoreKind;
 import muster.engine.json.DeprecatedField;
+import muster.engine.member.StoreKind;
 import muster.engine.workload.Workload;
 
 /**

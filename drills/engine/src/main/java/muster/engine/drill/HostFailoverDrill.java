@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessStop;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** Determines whether a drill can run on a primary and its standbys that systemd manages on plain hosts. */
 public final class HostFailoverDrill {

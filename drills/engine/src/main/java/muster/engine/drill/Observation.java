@@ -1,11 +1,11 @@
 package muster.engine.drill;
 
-import muster.engine.shape.QuantityFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
+import muster.engine.shape.QuantityFormat;
 import muster.engine.workload.CallMix;
 import muster.engine.workload.InsertWorkload;
 

@@ -7,7 +7,7 @@ import muster.engine.check.DurationLimit;
 import muster.engine.check.LocalReadGap;
 import muster.engine.check.WriteGap;
 import muster.engine.check.WriteLatency;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import muster.engine.workload.CallMix;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Shifts the clock of a server's process.

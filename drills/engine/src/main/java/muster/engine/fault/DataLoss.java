@@ -3,7 +3,7 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The process dies and its data is gone with its disk. */
 @JsonTypeName("lose-data")

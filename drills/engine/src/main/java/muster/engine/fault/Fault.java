@@ -3,9 +3,9 @@ package muster.engine.fault;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Timers;
 
 /** One kind of fault, as data. A site decides which commands it takes. */
 public sealed interface Fault

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import muster.engine.call.Interval;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Event;
-import muster.engine.history.Interval;
+import muster.engine.evidence.Event;
 import org.jspecify.annotations.Nullable;
 
 /**

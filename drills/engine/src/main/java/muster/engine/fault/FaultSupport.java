@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /**
  * The faults that one kind of server supports, and why it lacks the others. It contacts no server, so the list of drills, {@code site allow},

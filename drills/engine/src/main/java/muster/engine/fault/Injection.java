@@ -3,14 +3,14 @@ package muster.engine.fault;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.call.Interval;
 import muster.engine.cluster.ManagerRequest;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
-import muster.engine.history.Event;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
+import muster.engine.evidence.Event;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

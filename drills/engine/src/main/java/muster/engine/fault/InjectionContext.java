@@ -3,7 +3,7 @@ package muster.engine.fault;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import muster.engine.cluster.Site;
-import muster.engine.history.Event;
+import muster.engine.evidence.Event;
 
 /**
  * The run, site and lock under which faults are injected.

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.ChecksummedLog;
 import muster.engine.json.FormatVersion;
 import muster.engine.json.Json;
+import muster.engine.storage.ChecksummedLog;
 import org.jspecify.annotations.Nullable;
 
 /**

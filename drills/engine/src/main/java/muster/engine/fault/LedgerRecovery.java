@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import muster.engine.cluster.Site;
 import muster.engine.error.CodedException;
-import muster.engine.history.Event;
+import muster.engine.evidence.Event;
 
 /** Recovers the faults that an earlier run left open, from the ledger alone. Idempotent, and works while the cluster is down. */
 public final class LedgerRecovery {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Timers;
 
 /**
  * A packet filter on the member's node cuts its links to some of its peers.

@@ -5,7 +5,7 @@ import java.util.List;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * A packet filter on the member's node isolates it from its peers, its clients or both.

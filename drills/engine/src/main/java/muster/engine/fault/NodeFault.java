@@ -3,7 +3,7 @@ package muster.engine.fault;
 import java.time.Duration;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ManagerRequest;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -38,7 +38,7 @@ public final class NodeGuard {
 
     /**
      * @param site the node's site
-     * @param node as {@link muster.engine.history.Member#node()}
+     * @param node as {@link muster.engine.member.Member#node()}
      */
     public NodeGuard(Site site, String node) {
         this.node = node;

@@ -3,7 +3,7 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The member's whole node fails at once, with all its pods. */
 @JsonTypeName("node-loss")

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Timers;
 
 /** The node reboots cleanly, with all that runs on it. */
 @JsonTypeName("reboot")

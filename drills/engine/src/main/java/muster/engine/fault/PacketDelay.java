@@ -6,9 +6,9 @@ import java.util.List;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Impairment;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Timers;
 
 /**
  * Delays the member's outgoing packets, so that a round trip takes longer.

@@ -17,7 +17,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Builds the scripts of network faults. Each fault has one nftables table, which is created and deleted atomically, by a name that

@@ -6,7 +6,7 @@ import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.Impairment;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * A packet filter on the member's node drops some packets at random.

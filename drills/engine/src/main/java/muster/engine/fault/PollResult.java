@@ -2,10 +2,10 @@ package muster.engine.fault;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import muster.engine.call.Interval;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Interval;
 
 /**
  * The result of polling a node until a check succeeds.

@@ -3,7 +3,7 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The process is killed (SIGKILL), and stays dead until the recovery. */
 @JsonTypeName("kill")

@@ -3,9 +3,9 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Timers;
 
 /** The process shuts down cleanly (SIGTERM), as for a restart, and stays down until the recovery. */
 @JsonTypeName("stop")

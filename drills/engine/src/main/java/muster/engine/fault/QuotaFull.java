@@ -3,7 +3,7 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** The database exceeds etcd's space quota: every member refuses writes until space is freed and the alarm disarmed. */
 @JsonTypeName("quota-full")

@@ -3,7 +3,7 @@ package muster.engine.fault;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Promotes a standby beside its primary. The recovery copies the primary again, so what the second one accepted is discarded. */
 @JsonTypeName("second-primary")

@@ -3,7 +3,7 @@ package muster.engine.fault;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /**
  * The scripts that start, stop and inspect a PostgreSQL server and change its upstream server. They are the same in the lab and in a pod.

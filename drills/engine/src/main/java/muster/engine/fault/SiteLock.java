@@ -19,7 +19,7 @@ import muster.engine.cluster.Site;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Quorum;
+import muster.engine.member.Quorum;
 
 /**
  * The lock that a drill holds on a site. It is stored on the site's nodes, never in the system under test.

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import muster.engine.call.Operation;
 import muster.engine.json.StoredNames;
+import muster.engine.storage.ChecksummedLines;
 
 /**
  * Parses the fields of one line of a history in place. The line is a flat JSON object of integers and texts, in any order. Not thread-safe.

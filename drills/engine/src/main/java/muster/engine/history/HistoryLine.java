@@ -3,6 +3,10 @@ package muster.engine.history;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
 import org.jspecify.annotations.Nullable;
 
 /** Formats one line of the history in its own buffer without allocating objects, since this is the hot path of the log. Not thread-safe. */

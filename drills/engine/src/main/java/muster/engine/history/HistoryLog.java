@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.call.Operation;
+import muster.engine.call.RecoveredWrite;
 import org.jspecify.annotations.Nullable;
 
 /**

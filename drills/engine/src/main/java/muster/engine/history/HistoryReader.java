@@ -7,14 +7,16 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Objects;
+import muster.engine.call.RefusalCode;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.storage.ChecksummedLines;
 
 /** Reads a history line by line into columns. */
-final class HistoryReader {
+public final class HistoryReader {
 
     /** The content of a history. */
-    record History(OperationList ops, RecoveredWrites found, boolean torn) {}
+    public record History(OperationList ops, RecoveredWrites found, boolean torn) {}
 
     private final HistoryFields fields;
     private final TextDictionary texts;
@@ -31,7 +33,7 @@ final class HistoryReader {
     }
 
     /** Returns the history of a run that sent no calls. */
-    static History none() {
+    public static History none() {
         TextDictionary texts = new TextDictionary(null);
         return new History(new OperationList(new OperationTable(texts), null, 0), new RecoveredWrites(texts), false);
     }
@@ -42,7 +44,7 @@ final class HistoryReader {
      * @throws UserException if a line is invalid, or was written by another version; names file and line
      * @throws IOException if the file cannot be read
      */
-    static History read(Path file) throws IOException {
+    public static History read(Path file) throws IOException {
         HistoryReader reader = new HistoryReader(map(file));
         try (ChecksummedLines lines = ChecksummedLines.open(file)) {
             while (lines.next()) {

@@ -10,6 +10,8 @@ import java.util.RandomAccess;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import muster.checker.search.IndexSort;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,7 +134,7 @@ public final class OperationList extends AbstractList<Operation> implements Rand
         return table.settled(row(index)).acknowledged();
     }
 
-    /** True if the store acknowledged the call with the warning that its guarantee is weaker: {@link Outcome.AckedLocally}. */
+    /** True if the store acknowledged the call with the warning that its guarantee is weaker: {@code Outcome.AckedLocally}. */
     public boolean acknowledgedLocally(int index) {
         return table.settled(row(index)) == OutcomeColumn.OutcomeKind.ACKNOWLEDGED_LOCALLY;
     }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.call.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Calls stored in columns. A call takes about fifty bytes; an {@link Operation} with its parts takes two hundred. Not thread-safe. */

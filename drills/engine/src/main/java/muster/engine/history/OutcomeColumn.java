@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 
 /** A column of outcomes, one per row. The value of a row that was never set is undefined. Not thread-safe. */
 final class OutcomeColumn {

@@ -5,6 +5,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
 
 /**
  * The writes that a store still had after recovery, stored compactly and indexed by the call that wrote them. Immutable after publication.

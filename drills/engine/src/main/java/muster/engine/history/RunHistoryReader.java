@@ -15,6 +15,11 @@ import muster.checker.history.HistoryProblem;
 import muster.checker.history.RecordedHistory;
 import muster.checker.history.ValueTable;
 import muster.checker.search.IndexSort;
+import muster.engine.call.Balances;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.Transfer;
+import muster.engine.storage.ChecksummedLines;
 import org.jspecify.annotations.Nullable;
 
 /**

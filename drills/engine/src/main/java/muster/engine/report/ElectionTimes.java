@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
 import muster.engine.check.node.FaultPeriod;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.RunFacts;
-import muster.engine.history.StatusSample;
-import muster.engine.history.Timers;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.RunFacts;
+import muster.engine.member.StatusSample;
+import muster.engine.member.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package muster.engine.report;
 import java.util.List;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.IncompleteRun;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /**
  * Determines the command's exit code. An unrecovered fault takes precedence over everything else, followed by an interruption, a failed

@@ -6,12 +6,12 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import muster.engine.call.Operation;
 import muster.engine.check.LeaderTerms;
 import muster.engine.check.ProbeInterval;
 import muster.engine.check.WriteAccounting;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /** Converts the detailed figures of the checks to the format of the report. */

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import muster.engine.call.Operation;
 import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.check.Quantities;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

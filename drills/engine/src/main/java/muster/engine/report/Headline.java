@@ -13,9 +13,9 @@ import muster.engine.check.QuorumLoss;
 import muster.engine.check.ServiceReturns;
 import muster.engine.check.WriteAccounting;
 import muster.engine.drill.Observation;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Terminology;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Terminology;
 
 /** Summarizes in one sentence what the system gave up under stress: the worst result first, then the cost, then what is undecided. */
 final class Headline {

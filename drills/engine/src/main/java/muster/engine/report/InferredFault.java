@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /**
  * A fault with an external cause, observed in a run without fault injection.

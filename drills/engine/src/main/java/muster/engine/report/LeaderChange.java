@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
-import muster.engine.history.Quorum;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
+import muster.engine.member.Quorum;
+import muster.engine.member.StatusSample;
 
 /**
  * Determines from each member's status who led before the fault, when the members stopped reporting that leader, and when they agreed on

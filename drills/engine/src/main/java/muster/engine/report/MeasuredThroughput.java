@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import muster.engine.check.Quantities;
 import muster.engine.drill.LoadSettings;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

@@ -3,10 +3,10 @@ package muster.engine.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.Evidence;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.Evidence;
 import muster.engine.json.StoredNames;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /**
  * Determines each member's role over time. A period starts when its first status sample was requested, and ends where the next one starts.

@@ -6,18 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.Gap;
 import muster.engine.check.LeaderTerms;
 import muster.engine.check.Quantities;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
-import muster.engine.history.StoreKind;
-import muster.engine.history.Terminology;
+import muster.engine.member.StoreKind;
+import muster.engine.member.Terminology;
 import org.jspecify.annotations.Nullable;
 
 /**

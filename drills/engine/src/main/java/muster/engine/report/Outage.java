@@ -5,7 +5,7 @@ import java.util.Optional;
 import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.check.Quantities;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

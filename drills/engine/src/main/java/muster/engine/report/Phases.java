@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.Gap;
 import muster.engine.check.Quantities;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
-import muster.engine.history.Terminology;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Terminology;
 import org.jspecify.annotations.Nullable;
 
 /**

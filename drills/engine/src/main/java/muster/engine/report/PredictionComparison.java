@@ -2,9 +2,9 @@ package muster.engine.report;
 
 import java.time.Duration;
 import muster.engine.check.Gap;
-import muster.engine.history.Evidence;
-import muster.engine.history.Prediction;
-import muster.engine.history.StoreKind;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Prediction;
+import muster.engine.member.StoreKind;
 
 /** Compares the prediction with the measurement. */
 final class PredictionComparison {

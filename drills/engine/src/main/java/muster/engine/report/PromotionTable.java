@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import muster.engine.check.WriteAccounting;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.JournalEntry;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.history.OperationList;
 
 /** Creates a table of a run's promotions: the settings, the lost writes, and the latency of writes before each promotion. */

@@ -1,9 +1,9 @@
 package muster.engine.report;
 
 import java.util.Optional;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.StatusSample;
 
 /** Finds the promotions that the drill started. In a store without elections, a write outage can only be explained together with them. */
 final class Promotions {

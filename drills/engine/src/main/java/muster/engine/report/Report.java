@@ -1,7 +1,7 @@
 package muster.engine.report;
 
 import muster.engine.drill.Drill;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * The input of every report format.

@@ -9,7 +9,7 @@ import muster.engine.json.FormatVersion;
 /**
  * The result of {@code muster node ring}, as it is stored and as {@code -o json} prints it.
  *
- * @param program its name; that of Muster's own begins with {@link muster.engine.history.StoreKind#REFERENCE}
+ * @param program its name; that of Muster's own begins with {@link muster.engine.member.StoreKind#REFERENCE}
  * @param exit 0 if all checks hold, 1 if one is broken, 2 if one is undecided
  * @param keys how many keys were asked for
  * @param load the keys of each node before any change

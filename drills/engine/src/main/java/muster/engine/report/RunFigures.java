@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
+import muster.engine.call.Interval;
 import muster.engine.check.FaultEffective;
-import muster.engine.history.Interval;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import muster.engine.report.Figure.Unit;
 import muster.engine.report.Findings.CheckResult;
 

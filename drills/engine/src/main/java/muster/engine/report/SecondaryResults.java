@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import muster.engine.check.LeaderTerm;
 import muster.engine.check.LeaderTerms;
 import muster.engine.check.WriteAccounting;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Member;
-import muster.engine.history.Prediction;
-import muster.engine.history.Terminology;
-import muster.engine.history.Timers;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.Prediction;
+import muster.engine.member.Terminology;
+import muster.engine.member.Timers;
 import org.jspecify.annotations.Nullable;
 
 /** Analyzes the secondary stores of a run. */

@@ -6,10 +6,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
 import muster.engine.json.StoredNames;
 
 /**

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /** Lists the unrecovered faults of a run: those with a recorded intent whose node was not verified clean in the last check. */
 final class UnrecoveredFaults {

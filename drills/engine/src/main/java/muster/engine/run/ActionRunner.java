@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import muster.engine.call.Interval;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
@@ -12,12 +13,14 @@ import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
+import muster.engine.evidence.Event;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.Event;
-import muster.engine.history.Interval;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
+import muster.engine.plan.PlannedActions;
+import muster.engine.plan.TargetResolver;
+import muster.engine.run.monitor.LiveStats;
 import org.jspecify.annotations.Nullable;
 
 /**

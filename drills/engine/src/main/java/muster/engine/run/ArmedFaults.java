@@ -2,7 +2,7 @@ package muster.engine.run;
 
 import java.util.List;
 import muster.engine.fault.NodeFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Faults that last until the end of a run. The recovery timers of all of them are set before one step, and all are recovered after the last one.

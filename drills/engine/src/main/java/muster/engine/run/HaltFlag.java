@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 
 /**
  * A flag that forbids fault injection from one state directory. The nodes of a site have their own flag, which also stops drills from other

@@ -3,6 +3,7 @@ package muster.engine.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import muster.engine.run.monitor.StatusPoller;
 import org.jspecify.annotations.Nullable;
 
 /** Syncs the history to disk once a second. This limits the possible loss of evidence, and rarely disturbs the disk I/O of the servers. */

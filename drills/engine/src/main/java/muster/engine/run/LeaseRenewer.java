@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import muster.engine.fault.SiteLock;
+import muster.engine.run.monitor.StatusPoller;
 
 /** Renews a site's lock after each third of its lease until closed. Reports once if the lock is lost. */
 public final class LeaseRenewer implements AutoCloseable {

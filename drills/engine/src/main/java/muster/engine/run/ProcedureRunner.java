@@ -1,6 +1,7 @@
 package muster.engine.run;
 
 import java.time.Duration;
+import muster.engine.call.Interval;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
@@ -8,11 +9,10 @@ import muster.engine.drill.Step;
 import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.EngineError;
+import muster.engine.evidence.Event;
 import muster.engine.fault.InjectionContext;
 import muster.engine.fault.NodeGuard;
-import muster.engine.history.Event;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Runs one action that involves several nodes. Each step runs through the guard of its node and has its own event. */
 final class ProcedureRunner implements Procedure.ProgressListener {

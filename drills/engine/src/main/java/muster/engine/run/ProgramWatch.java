@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.cluster.ProgramStore;
 import muster.engine.drill.Drill;
-import muster.engine.history.Event;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.StatusSample;
-import muster.engine.history.StoreKind;
+import muster.engine.evidence.Event;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.StatusSample;
+import muster.engine.member.StoreKind;
+import muster.engine.plan.Redundancy;
 
 /**
  * Decides what the steps of a drill wait for if the members are the user's own program. Such a cluster need not be healthy: what it fails

@@ -7,9 +7,11 @@ import muster.engine.cluster.ClusterStateSource;
 import muster.engine.cluster.SecondaryStore;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.RunFacts;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.RunFacts;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.StatusSample;
+import muster.engine.run.monitor.RunClock;
+import muster.engine.run.monitor.StatusProbe;
 
 /**
  * The environment of a run.

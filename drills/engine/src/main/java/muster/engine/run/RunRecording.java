@@ -2,9 +2,11 @@ package muster.engine.run;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import muster.engine.history.ChecksummedLog;
+import muster.engine.evidence.RunFolder;
 import muster.engine.history.HistoryLog;
-import muster.engine.history.RunFolder;
+import muster.engine.run.monitor.Journal;
+import muster.engine.run.monitor.RunClock;
+import muster.engine.storage.ChecksummedLog;
 
 /** The open files of one run. */
 record RunRecording(

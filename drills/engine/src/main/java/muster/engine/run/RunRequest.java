@@ -3,8 +3,9 @@ package muster.engine.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import muster.engine.drill.Drill;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
+import muster.engine.plan.Plan;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.cluster.RetainedData;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
@@ -16,11 +17,10 @@ import muster.engine.cluster.Store;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
-import muster.engine.history.Event;
-import muster.engine.history.Member;
-import muster.engine.history.RecoveredWrite;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.RunFolder;
 import muster.engine.history.RecoveredWrites;
-import muster.engine.history.RunFolder;
+import muster.engine.member.Member;
 
 /**
  * Exports the data that a failover discarded, from the copies that nodes retained during a run. Determines which writes of the run exist

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.util.Optional;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import org.jspecify.annotations.Nullable;
 
 /**

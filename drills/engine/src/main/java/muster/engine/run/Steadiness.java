@@ -6,7 +6,9 @@ import java.util.function.LongFunction;
 import muster.engine.drill.SteadyLimits;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.LeadershipView;
+import muster.engine.member.LeadershipView;
+import muster.engine.run.monitor.LiveStats;
+import muster.engine.run.monitor.MachineLoad;
 import org.jspecify.annotations.Nullable;
 
 /** Watches the steady steps before the first fault or action of a run, and names the cause if they are not steady. */

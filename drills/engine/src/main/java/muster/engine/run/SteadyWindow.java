@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import muster.engine.call.CallCount;
+import muster.engine.call.Operation;
 import muster.engine.drill.SteadyLimits;
-import muster.engine.history.CallCount;
-import muster.engine.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**

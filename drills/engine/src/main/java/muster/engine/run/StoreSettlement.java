@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
 import muster.engine.drill.Drill;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Event;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StoreKind;
+import muster.engine.evidence.Event;
+import muster.engine.member.StoreKind;
 import muster.engine.workload.CallCapability;
 
 /** Ends a run's use of its store: reads back the writes if the store can, salvages what it discarded, and deletes the workload's keys. */

@@ -1,5 +1,5 @@
 /**
- * Plans and runs drills, and writes the journal and the history. This is the only package with threads and a clock. It does not evaluate
+ * Runs drills, and writes the journal and the history. Only this package and its parts have threads and a clock. It does not evaluate
  * results and prints nothing.
  */
 @NullMarked

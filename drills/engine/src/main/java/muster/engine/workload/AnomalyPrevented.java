@@ -4,7 +4,7 @@ import java.util.List;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /** No right variant showed the anomaly, although the fault reached it. */
 record AnomalyPrevented(ComparedWorkload program) implements WorkloadCheck {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * Each wrong variant showed the anomalies that it names, and no other. One that is missing leaves it undecided: if a mistake did no harm in

@@ -2,9 +2,9 @@ package muster.engine.workload;
 
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import muster.engine.call.Operation;
+import muster.engine.call.Transfer;
 import muster.engine.cluster.Call;
-import muster.engine.history.Operation;
-import muster.engine.history.Transfer;
 
 /** Transfers between at least two accounts, each with a unique amount, and reads of all accounts. */
 public record BankWorkload(CallMix mix) implements ReadWriteWorkload {

@@ -2,8 +2,8 @@ package muster.engine.workload;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import muster.engine.call.Operation;
 import muster.engine.cluster.Call;
-import muster.engine.history.Operation;
 
 /** One client's connection to one member. The history has each of its calls. It never retries. Its functions come one after the other. */
 public interface Caller extends AutoCloseable {

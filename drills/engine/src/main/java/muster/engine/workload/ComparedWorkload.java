@@ -3,7 +3,7 @@ package muster.engine.workload;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * A client program with wrong and right variants. A run holds if each wrong variant shows exactly the anomalies that it names, and no

@@ -3,8 +3,8 @@ package muster.engine.workload;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.function.LongFunction;
+import muster.engine.call.Operation;
 import muster.engine.cluster.Call;
-import muster.engine.history.Operation;
 
 /** One client of a {@link ReadWriteWorkload}. Its calls may overlap. */
 record GeneratedClient(

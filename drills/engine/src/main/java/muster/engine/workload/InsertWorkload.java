@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
+import muster.engine.call.Operation;
 import muster.engine.cluster.Call;
-import muster.engine.history.Operation;
 
 /** Inserts of elements, and reads of one of the latest elements, even if its insert was not acknowledged yet. */
 public record InsertWorkload(CallMix mix) implements ReadWriteWorkload {

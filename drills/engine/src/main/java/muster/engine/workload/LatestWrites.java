@@ -3,7 +3,7 @@ package muster.engine.workload;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package muster.engine.workload;
 
-import muster.engine.history.LogPosition;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
 
 /** An operation of a client that has begun, and that is no request itself. Without an end, its outcome is unknown. */
 public interface OpenOperation {
@@ -9,7 +9,7 @@ public interface OpenOperation {
     /** The endpoint of such operations in the history. */
     String ENDPOINT = "client";
 
-    /** {@link muster.engine.history.Operation#id()}. */
+    /** {@link muster.engine.call.Operation#id()}. */
     long id();
 
     /** Records the start of a part of this operation. */

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** What the client program of one variant can do. Thread-safe. */
 public interface ProgramContext {

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import muster.engine.call.Operation;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.cluster.Call;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
+import muster.engine.member.Member;
 
 /**
  * A load of the reads and writes that every store's client knows, so it needs no binding. It is an open loop: each call is sent when it is

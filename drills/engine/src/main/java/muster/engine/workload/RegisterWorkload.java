@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.cluster.Call;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and compare-and-sets on a few registers. A compare-and-set expects the value that was last observed. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /**
  * The variants of a workload in one run, side by side.

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Operation;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
+import muster.engine.evidence.Evidence;
 
 /** The operations of one variant, in the order of their start. */
 public final class VariantHistory {

@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
 
 /**
  * What the clients of a run do, as one immutable value: its fields, its client program, its checks, and a binding for each store.

@@ -9,14 +9,14 @@ import static muster.engine.check.CheckFixtures.undecided;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 import muster.engine.fault.QuotaFull;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import muster.engine.check.session.Guarantee;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.report.SampleEvidence;
 import org.junit.jupiter.api.Test;
 

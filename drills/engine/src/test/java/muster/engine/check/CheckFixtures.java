@@ -3,8 +3,8 @@ package muster.engine.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 
 /** Evidence and assertions for the tests of checks. */
 final class CheckFixtures {

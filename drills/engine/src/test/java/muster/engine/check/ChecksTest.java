@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.check.session.Guarantee;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Prediction;
-import muster.engine.history.RecoveredWrite;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
+import muster.engine.member.Prediction;
 import org.junit.jupiter.api.Test;
 
 /** Each check with evidence for every verdict: holds, broken and undecided. */

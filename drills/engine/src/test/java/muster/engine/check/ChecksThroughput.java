@@ -3,11 +3,11 @@ package muster.engine.check;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.SplittableRandom;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**

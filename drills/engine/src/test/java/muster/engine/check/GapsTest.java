@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.EvidenceBuilder;
 import org.junit.jupiter.api.Test;
 
 class GapsTest {

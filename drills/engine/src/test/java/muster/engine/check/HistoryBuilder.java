@@ -2,9 +2,9 @@ package muster.engine.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.session.Guarantee;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 import org.junit.jupiter.api.Test;
 
 /** The checks of replicas, elements and accounts, each with evidence for every verdict: holds, broken and undecided. */

@@ -2,9 +2,9 @@ package muster.engine.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import muster.engine.history.Event;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.EvidenceBuilder;
 import org.junit.jupiter.api.Test;
 
 /** Which acknowledged writes a restore may discard. */

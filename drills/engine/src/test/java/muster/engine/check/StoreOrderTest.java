@@ -5,12 +5,12 @@ import static muster.engine.check.CheckFixtures.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

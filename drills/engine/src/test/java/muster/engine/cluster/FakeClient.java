@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.member.Member;
 
 /** A client of one member of a {@link FakeStore}. */
 final class FakeClient implements Client {

@@ -18,17 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import muster.engine.call.Balances;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.call.Transfer;
 import muster.engine.error.ClusterException;
 import muster.engine.error.FakeError;
 import muster.engine.error.UserException;
-import muster.engine.history.Balances;
-import muster.engine.history.Evidence;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
-import muster.engine.history.Transfer;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import muster.engine.shape.QuantityFormat;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import muster.engine.check.DurationLimit;
 import muster.engine.check.WriteGap;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import org.junit.jupiter.api.Test;
 
 class SteadyLimitsTest {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.cluster.ResolvedAction;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Creates every kind of fault and action. It finds them through their sealed types, so new kinds are included automatically. */
 final class EveryFault {

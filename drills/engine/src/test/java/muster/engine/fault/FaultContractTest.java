@@ -11,7 +11,7 @@ import java.util.Set;
 import muster.engine.cluster.CutScope;
 import muster.engine.cluster.Direction;
 import muster.engine.cluster.ResolvedFault;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.Test;
 
 /** The contract of every fault: a unique id, and a distinct {@link ResolvedFault} for the given member. */

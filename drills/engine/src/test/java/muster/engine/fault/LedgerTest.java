@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.TestFile;
+import muster.engine.storage.TestFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -16,7 +16,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.Test;
 
 /** Faults that a node without netem refuses before it changes anything. */

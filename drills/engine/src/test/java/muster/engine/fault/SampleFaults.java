@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.cluster.Site;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** One fault of each kind. */
 public final class SampleFaults {

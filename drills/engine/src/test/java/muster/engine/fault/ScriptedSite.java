@@ -21,8 +21,8 @@ import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.error.FakeError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Timers;
 
 /** A site whose shell gives the answers that a test defines, and records its scripts. */
 public final class ScriptedSite implements Site {

@@ -10,8 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.EvidenceBuilder;
 import muster.engine.fault.Ledger;
 import muster.engine.json.Json;
+import muster.engine.member.StatusSample;
 import org.junit.jupiter.api.Test;
 
 class JsonTest {

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
+import muster.engine.evidence.EvidenceBuilder;
+import muster.engine.storage.ChecksummedLog;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

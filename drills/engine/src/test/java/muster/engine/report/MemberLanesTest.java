@@ -3,7 +3,7 @@ package muster.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import muster.engine.history.EvidenceBuilder;
+import muster.engine.evidence.EvidenceBuilder;
 import muster.engine.report.Findings.RolePeriod;
 import org.junit.jupiter.api.Test;
 

@@ -10,8 +10,8 @@ import muster.engine.check.DurationLimit;
 import muster.engine.check.WriteGap;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
-import muster.engine.history.Event;
-import muster.engine.history.EvidenceBuilder;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.EvidenceBuilder;
 import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 

@@ -11,9 +11,9 @@ import muster.engine.drill.Action;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
+import muster.engine.evidence.Event;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

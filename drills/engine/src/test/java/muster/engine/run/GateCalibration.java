@@ -10,15 +10,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.call.Operation;
 import muster.engine.check.Gap;
 import muster.engine.check.Gaps;
 import muster.engine.cluster.FakeStore;
 import muster.engine.drill.Drill;
 import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Step;
+import muster.engine.evidence.Evidence;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
 
 /**
  * Measures the accuracy of write gaps. A store shuts and opens its gate at known times, under the workload of the shipped drills. The gap is

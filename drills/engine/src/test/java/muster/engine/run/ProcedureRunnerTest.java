@@ -15,11 +15,11 @@ import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.ClusterException;
 import muster.engine.error.FakeError;
+import muster.engine.evidence.Event;
 import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

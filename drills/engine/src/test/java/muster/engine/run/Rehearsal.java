@@ -21,15 +21,18 @@ import muster.engine.drill.LoadSettings;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
+import muster.engine.evidence.RunFolder;
+import muster.engine.evidence.StateFolder;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.RunFolder;
-import muster.engine.history.StateFolder;
+import muster.engine.plan.Plan;
+import muster.engine.plan.Planner;
 import muster.engine.report.Findings;
 import muster.engine.report.Reporter;
+import muster.engine.run.monitor.StatusProbe;
 
 /**
  * Runs a leader kill of two seconds on three in-memory members. The scripts of {@link ScriptedSite} affect the {@link FakeStore} as they would

@@ -23,7 +23,7 @@ import muster.engine.drill.Drill;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.engine.report.Findings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
+import muster.engine.evidence.StateFolder;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.StateFolder;
+import muster.engine.run.load.WorkloadRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -2,7 +2,7 @@ package muster.kubernetes.api;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.Kubeconfig;
 

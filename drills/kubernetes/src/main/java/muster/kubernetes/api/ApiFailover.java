@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.ShippedManifests;
 import muster.kubernetes.error.KubernetesError;

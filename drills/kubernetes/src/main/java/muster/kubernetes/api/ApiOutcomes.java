@@ -5,9 +5,9 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import muster.kubernetes.ApiRequests;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import muster.engine.check.Quantities;
 import muster.engine.cluster.ClusterStateSource;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiRequests;
 import muster.kubernetes.Kubeconfig;
 

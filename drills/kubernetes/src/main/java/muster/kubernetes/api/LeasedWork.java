@@ -3,7 +3,7 @@ package muster.kubernetes.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import muster.engine.cluster.Call;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /**
  * Work of the control plane that only one server does at a time: the holder of a lease. An object requests the

@@ -6,12 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.PendingCalls;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiRequests;
 
 /** Creates objects through one API server, and polls that server until the work for them is done. */

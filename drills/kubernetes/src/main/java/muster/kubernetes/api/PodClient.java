@@ -6,11 +6,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.PendingCalls;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Outcome;
 
 /**
  * A client of one server. Sends local reads to the web server pod on the server's node, and everything else to its

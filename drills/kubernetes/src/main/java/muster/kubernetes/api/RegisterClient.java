@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Outcome;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.PendingCalls;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiRequests;
 
 /**

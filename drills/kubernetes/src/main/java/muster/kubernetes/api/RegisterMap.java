@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import muster.engine.call.LogPosition;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.cluster.Call;
-import muster.engine.history.LogPosition;
-import muster.engine.history.RecoveredWrite;
 import muster.kubernetes.ApiRequests;
 import org.jspecify.annotations.Nullable;
 

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Store;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import muster.kubernetes.ApiRequests;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.kubernetes.ListedSnapshot;
 import muster.kubernetes.status.Datastore;
 import muster.kubernetes.status.ListedMember;

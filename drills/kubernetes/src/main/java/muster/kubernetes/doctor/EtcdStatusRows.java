@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import muster.engine.command.Suggestion;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 
 /** Passes the findings of etcd's status on to {@code doctor}, so that both commands advise the same. */
 record EtcdStatusRows(ClusterStatus etcd) {

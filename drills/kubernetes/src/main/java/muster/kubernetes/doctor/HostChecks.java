@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.cluster.Shell;
 import muster.engine.command.Suggestion;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.kubernetes.hosts.HostSurvey;
 
 /** Checks whether plain hosts are ready for drills. Evaluates data that was collected earlier and performs no I/O. */

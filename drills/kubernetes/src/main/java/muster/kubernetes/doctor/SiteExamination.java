@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.kubernetes.Permission;
 import muster.kubernetes.status.ListedMember;
 import muster.kubernetes.status.SiteSnapshot;

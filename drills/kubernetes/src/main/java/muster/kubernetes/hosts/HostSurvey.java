@@ -8,7 +8,7 @@ import muster.engine.cluster.DataDisk;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.site.ServerUnit;
 import org.jspecify.annotations.Nullable;

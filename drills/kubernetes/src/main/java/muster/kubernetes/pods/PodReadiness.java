@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.StatusSample;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.StatusSample;
 import muster.kubernetes.error.KubernetesError;
 
 /**

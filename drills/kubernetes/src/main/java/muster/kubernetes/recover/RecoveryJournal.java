@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.StepLog;
+import muster.engine.storage.StepLog;
 
 /**
  * The journal of one recovery, with a checksummed line for each step. If Muster is killed, the journal shows which

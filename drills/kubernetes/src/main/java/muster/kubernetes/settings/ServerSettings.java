@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.error.KubernetesError;
 
 /**

@@ -2,7 +2,7 @@ package muster.kubernetes.site;
 
 import java.time.Duration;
 import java.util.Optional;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.pods.PodSet;
 import org.jspecify.annotations.Nullable;

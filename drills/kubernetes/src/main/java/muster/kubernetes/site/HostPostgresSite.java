@@ -14,8 +14,8 @@ import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
-import muster.engine.history.Timers;
+import muster.engine.member.Member;
+import muster.engine.member.Timers;
 import muster.kubernetes.NodeAccess;
 import org.jspecify.annotations.Nullable;
 

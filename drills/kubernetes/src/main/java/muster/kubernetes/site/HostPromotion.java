@@ -10,7 +10,7 @@ import muster.engine.cluster.Procedure;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.error.KubernetesError;
 
 /**

@@ -2,7 +2,7 @@ package muster.kubernetes.site;
 
 import java.net.URI;
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.postgres.ManagedPod;
 
 /**

@@ -10,7 +10,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.postgres.PostgresManager;

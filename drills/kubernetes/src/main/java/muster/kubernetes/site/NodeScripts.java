@@ -19,7 +19,7 @@ import muster.engine.error.ClusterException;
 import muster.engine.fault.NodeGuard;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.EtcdRecovery;
 

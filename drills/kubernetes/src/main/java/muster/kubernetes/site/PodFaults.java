@@ -9,7 +9,7 @@ import muster.engine.cluster.RetainedData;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.pods.ServerPod;

@@ -1,7 +1,7 @@
 package muster.kubernetes.site;
 
 import java.net.URI;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.pods.ServerPod;
 
 /**

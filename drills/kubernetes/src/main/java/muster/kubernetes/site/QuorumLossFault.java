@@ -9,7 +9,7 @@ import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.recover.QuorumRecoveryAction;

@@ -11,7 +11,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.command.ShellCommand;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.status.ServerFitness;
 

@@ -3,7 +3,7 @@ package muster.kubernetes.site;
 import java.util.List;
 import java.util.Map;
 import muster.engine.fault.FaultSupport;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** The faults that each kind of server outside the lab supports. */
 public final class ServerSupport {

@@ -2,7 +2,7 @@ package muster.kubernetes.site;
 
 import java.net.URI;
 import java.util.Optional;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.recover.RecoverableServer;
 import muster.kubernetes.settings.ServerLayout;
 import muster.kubernetes.status.NodeSurvey;

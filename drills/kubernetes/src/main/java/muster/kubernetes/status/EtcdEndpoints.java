@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import muster.engine.error.CodedException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
 
 /**

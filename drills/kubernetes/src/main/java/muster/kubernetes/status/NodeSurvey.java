@@ -18,7 +18,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.settings.ServerLayout;
 import muster.kubernetes.settings.ServerSettings;

@@ -2,7 +2,7 @@ package muster.kubernetes.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

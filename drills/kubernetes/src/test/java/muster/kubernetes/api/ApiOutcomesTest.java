@@ -12,7 +12,7 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
-import muster.engine.history.Outcome;
+import muster.engine.call.Outcome;
 import muster.kubernetes.ApiRequests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,12 +2,12 @@ package muster.kubernetes.api;
 
 import java.time.Duration;
 import java.util.List;
+import muster.engine.call.Outcome;
+import muster.engine.call.RecoveredWrite;
 import muster.engine.cluster.Client;
 import muster.engine.cluster.Store;
-import muster.engine.history.Member;
-import muster.engine.history.Outcome;
-import muster.engine.history.RecoveredWrite;
-import muster.engine.history.StatusSample;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /** An etcd store that supports only status queries, and returns the status that a test sets. */
 final class FakeEtcd implements Store {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import muster.engine.cluster.Store;
 import muster.engine.cluster.StoreContract;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.etcd.EtcdKeys;
 import muster.etcd.EtcdStore;
 import muster.kubernetes.Kubeconfig;

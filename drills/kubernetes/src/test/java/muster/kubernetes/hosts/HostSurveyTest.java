@@ -13,7 +13,7 @@ import java.time.Duration;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.error.KubernetesError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

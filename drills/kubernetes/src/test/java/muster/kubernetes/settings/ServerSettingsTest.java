@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.cluster.Shell;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

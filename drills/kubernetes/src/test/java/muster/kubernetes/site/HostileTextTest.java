@@ -15,7 +15,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.fault.HostileTextContract;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;

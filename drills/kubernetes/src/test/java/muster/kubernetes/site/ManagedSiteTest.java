@@ -14,7 +14,7 @@ import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ApiServers;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;

@@ -16,7 +16,7 @@ import muster.engine.cluster.Shortage;
 import muster.engine.cluster.ShortageMachine;
 import muster.engine.fault.PacketFilters;
 import muster.engine.fault.ServerScripts;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.kubernetes.recover.EtcdRecovery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import muster.engine.error.EngineError;
 import muster.engine.error.ExpectedError;
 import muster.engine.error.UserException;
 import muster.engine.fault.SampleFaults;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.MachineIdentity;
 import muster.kubernetes.NodeAccess;
 import muster.kubernetes.error.KubernetesError;

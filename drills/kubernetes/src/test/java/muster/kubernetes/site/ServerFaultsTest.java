@@ -13,7 +13,7 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.cluster.Shell;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.settings.RecordedServer;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,7 +19,7 @@ import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.nodes.reference.ReferenceNodes;
 
 /**

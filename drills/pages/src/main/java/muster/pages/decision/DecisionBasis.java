@@ -9,7 +9,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
 import muster.engine.error.UserException;
-import muster.engine.history.RunFacts;
+import muster.engine.evidence.RunFacts;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.RunFigures;
 import muster.pages.error.PageError;

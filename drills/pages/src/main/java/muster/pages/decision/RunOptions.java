@@ -4,7 +4,7 @@ import java.util.List;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
-import muster.engine.history.RunFacts;
+import muster.engine.evidence.RunFacts;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
 

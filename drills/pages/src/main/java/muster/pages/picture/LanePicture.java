@@ -1,7 +1,7 @@
 package muster.pages.picture;
 
 import java.util.List;
-import muster.engine.history.Terminology;
+import muster.engine.member.Terminology;
 import muster.engine.report.Findings.RolePeriod;
 
 /** Draws a lane for each member, with its role over time. */

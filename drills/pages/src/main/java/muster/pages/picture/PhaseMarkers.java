@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import muster.engine.report.Findings.Phase;
 
 /** Draws a numbered flag for each observed phase. The number is the phase's position in the table of phases. */

@@ -1,7 +1,7 @@
 package muster.pages.picture;
 
 import java.util.Arrays;
-import muster.engine.history.Terminology;
+import muster.engine.member.Terminology;
 
 /** A member's role, and how it is drawn. Each role has its own pattern, so that roles can be distinguished without color. */
 public enum RolePattern {

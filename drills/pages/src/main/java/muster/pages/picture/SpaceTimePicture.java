@@ -7,7 +7,7 @@ import java.util.Map;
 import muster.engine.check.Quantities;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import muster.engine.report.Report;
 import org.jspecify.annotations.Nullable;
 

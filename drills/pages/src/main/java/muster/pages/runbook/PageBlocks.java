@@ -11,7 +11,7 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
 import muster.engine.drill.RunbookStep.Where;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /**
  * The code blocks of a drill's page for one kind of site.

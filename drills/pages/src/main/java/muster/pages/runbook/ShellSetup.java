@@ -1,7 +1,7 @@
 package muster.pages.runbook;
 
 import muster.engine.drill.Drill;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** Where a reader opens a shell on each kind of site, in Markdown. */
 final class ShellSetup {

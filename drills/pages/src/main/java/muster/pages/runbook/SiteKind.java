@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostFailoverDrill;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Findings;
 
 /** A kind of site. Its commands, paths and units replace the names in braces of a runbook. The names are those on the command line. */

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Member;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
 
 /** Collects the names in a run's evidence that could identify a cluster or people. */
 final class IdentifyingNames {

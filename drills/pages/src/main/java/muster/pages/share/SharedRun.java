@@ -3,7 +3,7 @@ package muster.pages.share;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import muster.engine.drill.Drill;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.RunFolder;
 
 /**
  * A run to share.

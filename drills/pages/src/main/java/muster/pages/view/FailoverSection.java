@@ -3,7 +3,7 @@ package muster.pages.view;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.check.Quantities;
-import muster.engine.history.Terminology;
+import muster.engine.member.Terminology;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.LeaderPeriod;
 import muster.engine.report.Findings.Phase;

@@ -1,7 +1,7 @@
 package muster.pages.view;
 
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
-import muster.engine.history.Interval;
 
 /** Formats times that are known only as intervals. */
 final class IntervalText {

@@ -1,8 +1,8 @@
 package muster.pages.view;
 
 import muster.engine.check.Quantities;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.report.Report;
 
 /** Describes each event of the journal. */

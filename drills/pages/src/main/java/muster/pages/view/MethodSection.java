@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
-import muster.engine.history.RunFacts;
+import muster.engine.evidence.RunFacts;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.PollInterval;
 import muster.engine.report.Findings.Precision;

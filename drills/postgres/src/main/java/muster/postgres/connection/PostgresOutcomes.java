@@ -8,10 +8,10 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Set;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 

@@ -2,7 +2,7 @@ package muster.postgres.connection;
 
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Finds a server's name by the address that other servers use for it. */
 public final class ServerNames {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Reads addresses as psql does: URIs with several hosts, {@code key=value}, services, socket folders, and libpq's environment variables for what an

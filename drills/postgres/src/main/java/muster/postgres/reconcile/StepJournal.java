@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import muster.engine.error.UserException;
-import muster.engine.history.StepLog;
+import muster.engine.storage.StepLog;
 import muster.postgres.error.PostgresError;
 import muster.postgres.reconcile.salvage.SalvageReport;
 import muster.postgres.reconcile.survey.Unsalvageable;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.wal.LastCheckpoint;
 import muster.postgres.wal.MissingWalException;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import muster.engine.command.Advice;
 import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Commands for servers that Muster knows only by their addresses: psql connects to them, and ssh reaches their hosts.

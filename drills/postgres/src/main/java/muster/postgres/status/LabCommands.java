@@ -7,7 +7,7 @@ import muster.engine.command.Advice;
 import muster.engine.command.DestructiveStep;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Commands for the lab's servers.

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Runs a read-only command with little output on this machine, with the rights of this process. One that cannot run or end has the exit status 1. */
 final class LocalShell implements Shell {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * Commands for servers on hosts that a manager controls. It would undo what a person starts, promotes or configures, so these steps are its own.

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import muster.engine.command.Advice;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Builds the commands that an operator can copy to change the state of a server, for one kind of site. */
 public interface OperatorCommands {

@@ -3,7 +3,7 @@ package muster.postgres.status;
 import java.util.function.Function;
 import muster.engine.command.Advice;
 import muster.engine.command.DestructiveStep;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /**
  * The wish to make a running server a standby of a primary, by replacing all or a part of its data.

@@ -8,7 +8,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import muster.engine.command.ForeignText;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.connection.ServerAddress;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ import muster.engine.command.DestructiveStep;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;

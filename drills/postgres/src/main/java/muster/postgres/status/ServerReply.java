@@ -3,7 +3,7 @@ package muster.postgres.status;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package muster.postgres.status;
 
 import java.util.Optional;
 import muster.engine.cluster.Shell;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Gives a shell on the machine of a server, from which the status reads what SQL does not tell: the free space. */
 @FunctionalInterface

@@ -2,7 +2,7 @@ package muster.postgres.status;
 
 import java.util.Optional;
 import muster.engine.command.Advice;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.status.PostgresFinding.Kind;
 
 /**

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Optional;
 import muster.engine.command.Advice;
 import muster.engine.command.Suggestion;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.status.PostgresFinding.Kind;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;

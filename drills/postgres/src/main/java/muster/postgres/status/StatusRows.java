@@ -2,7 +2,7 @@ package muster.postgres.status;
 
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;

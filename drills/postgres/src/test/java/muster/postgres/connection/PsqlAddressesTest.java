@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import muster.engine.command.ShellCommand;
-import muster.engine.run.Endpoints;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.status.PostgresInspector;
 import muster.postgres.status.PostgresStatus;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import muster.engine.Mutations;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.TypedAddresses.RefusedAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -16,7 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** A real PostgreSQL server on the loopback interface, with its configuration outside the data directory. */
 public final class TestServer implements AutoCloseable {

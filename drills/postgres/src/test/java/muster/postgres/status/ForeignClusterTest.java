@@ -1,6 +1,7 @@
 package muster.postgres.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -13,8 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.Member;
-import muster.engine.run.Endpoints;
+import muster.engine.member.Member;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import org.assertj.core.api.ThrowingConsumer;

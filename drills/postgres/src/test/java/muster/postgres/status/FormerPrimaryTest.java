@@ -2,13 +2,14 @@ package muster.postgres.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.run.Endpoints;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import org.assertj.core.api.ThrowingConsumer;

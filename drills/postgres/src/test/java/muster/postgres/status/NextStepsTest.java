@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.PostgresServers;
 import muster.postgres.PostgresStore;
 import muster.postgres.connection.PostgresAccess;

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Speaks PostgreSQL's protocol like a pooler or a busy server: it rejects every login, or answers queries from a table. */
 final class PooledServer implements AutoCloseable {

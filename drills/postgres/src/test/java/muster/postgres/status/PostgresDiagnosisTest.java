@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.wal.LastCheckpoint;
 import org.junit.jupiter.api.Test;
 

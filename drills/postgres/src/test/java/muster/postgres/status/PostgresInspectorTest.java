@@ -2,6 +2,7 @@ package muster.postgres.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
 import muster.engine.json.Json;
-import muster.engine.run.Endpoints;
+import muster.engine.member.Member;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.RetentionSettings;

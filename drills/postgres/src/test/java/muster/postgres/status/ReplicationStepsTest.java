@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.status.PostgresFinding.Kind;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.wal.TimelineHistory;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package muster.postgres.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +18,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
-import muster.engine.run.Endpoints;
+import muster.engine.member.Member;
+import muster.engine.run.monitor.Endpoints;
 import muster.postgres.PostgresServers;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.RetentionSettings;

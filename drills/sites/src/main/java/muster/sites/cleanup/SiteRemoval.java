@@ -8,7 +8,7 @@ import muster.engine.error.UserException;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LedgerRecovery;
 import muster.engine.run.StateLock;
-import muster.engine.run.WorkloadRecord;
+import muster.engine.run.load.WorkloadRecord;
 import muster.sites.SiteContext;
 import muster.sites.error.SiteError;
 import muster.sites.recovery.OpenRecovery;

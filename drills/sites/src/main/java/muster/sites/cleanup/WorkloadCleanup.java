@@ -9,7 +9,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
 import muster.engine.error.UserException;
-import muster.engine.run.WorkloadRecord;
+import muster.engine.run.load.WorkloadRecord;
 import muster.kubernetes.pods.PodSet;
 import muster.lab.LabSite;
 import muster.sites.OpenCluster;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.etcd.ListedEtcdMember;
 import muster.postgres.status.PostgresStatus;
 import muster.sites.error.SiteError;

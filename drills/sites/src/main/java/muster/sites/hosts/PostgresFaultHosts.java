@@ -14,7 +14,7 @@ import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.HostFailoverDrill;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.site.HostPreparation;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.status.ServerManager;

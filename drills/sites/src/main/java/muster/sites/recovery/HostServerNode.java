@@ -12,7 +12,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.reconcile.salvage.TrialServer;

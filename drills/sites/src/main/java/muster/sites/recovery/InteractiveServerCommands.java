@@ -1,7 +1,7 @@
 package muster.sites.recovery;
 
 import java.util.List;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 
 /** Creates local commands that run a verb of the servers' script on a server's machine, with this process's standard streams. */
 @FunctionalInterface

@@ -13,7 +13,7 @@ import muster.engine.cluster.Shell;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.sites.error.SiteError;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import muster.engine.cluster.Site;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.reconcile.salvage.TrialServer;
 import muster.postgres.reconcile.standby.DiskSpace;
 import muster.postgres.reconcile.standby.LosingNode;

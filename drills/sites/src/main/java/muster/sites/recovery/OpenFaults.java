@@ -3,8 +3,8 @@ package muster.sites.recovery;
 import java.util.List;
 import java.util.stream.Collectors;
 import muster.engine.error.UserException;
+import muster.engine.evidence.StateFolder;
 import muster.engine.fault.Ledger;
-import muster.engine.history.StateFolder;
 import muster.sites.error.SiteError;
 
 /** Describes the faults that an earlier run left open. */

@@ -8,7 +8,7 @@ import java.util.Objects;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.MachineCheck;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;

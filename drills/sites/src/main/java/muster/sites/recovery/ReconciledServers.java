@@ -8,7 +8,7 @@ import java.util.Optional;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.pods.PodSet;
 import muster.kubernetes.site.PodSite;
 import muster.lab.Lab;

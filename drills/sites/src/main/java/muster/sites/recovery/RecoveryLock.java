@@ -1,9 +1,9 @@
 package muster.sites.recovery;
 
 import muster.engine.cluster.Site;
+import muster.engine.evidence.StateFolder;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
-import muster.engine.history.StateFolder;
 import muster.engine.run.LeaseRenewer;
 
 /**

@@ -2,7 +2,7 @@ package muster.sites.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.postgres.status.PostgresStatus;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import muster.engine.command.Advice;
 import muster.engine.command.DestructiveStep;
 import muster.engine.command.Suggestion;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.postgres.PostgresGroup;
 import muster.kubernetes.postgres.PostgresManager;
 import muster.postgres.status.OperatorCommands;

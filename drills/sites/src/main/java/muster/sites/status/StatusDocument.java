@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import muster.engine.json.DeprecatedField;
 import muster.engine.json.FormatVersion;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.kubernetes.postgres.PostgresPod;
 import muster.kubernetes.status.Datastore;
 import muster.kubernetes.status.SiteStatus;

@@ -1,7 +1,7 @@
 package muster.sites.status;
 
 import java.util.List;
-import muster.engine.run.ClusterStatus;
+import muster.engine.run.monitor.ClusterStatus;
 import muster.postgres.status.PostgresStatus;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.Map;
 import muster.engine.error.UserException;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.kubernetes.FakeApi;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.error.KubernetesError;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.sites.SiteContext;
 import muster.sites.registry.SiteEntry;
 import org.junit.jupiter.api.Test;

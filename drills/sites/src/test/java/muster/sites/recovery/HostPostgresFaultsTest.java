@@ -23,7 +23,7 @@ import muster.engine.drill.Target;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
 import muster.engine.fault.ProcessKill;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.FaultPolicy;
 import muster.kubernetes.site.HostPostgresSite;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.site.HostPostgresSite;
 import muster.kubernetes.site.PostgresHost;

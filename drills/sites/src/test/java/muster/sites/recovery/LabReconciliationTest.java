@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.lab.DiskLimit;
 import muster.lab.Lab;
 import muster.lab.LabSite;

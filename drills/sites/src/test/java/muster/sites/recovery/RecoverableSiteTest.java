@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Shell;
 import muster.engine.error.UserException;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.kubernetes.Kubeconfig;
 import muster.kubernetes.ShellOnlyAccess;
 import muster.kubernetes.error.KubernetesError;

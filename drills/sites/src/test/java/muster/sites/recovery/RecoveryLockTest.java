@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import muster.engine.error.EngineError;
+import muster.engine.evidence.StateFolder;
 import muster.engine.fault.LockRecord;
 import muster.engine.fault.ScriptedSite;
 import muster.engine.fault.SiteLock;
-import muster.engine.history.StateFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -3,7 +3,7 @@ package muster.study.comparison;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Quantities;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import muster.engine.report.Figure;
 import muster.study.comparison.StoreComparison.Answer;
 import muster.study.comparison.StoreComparison.Round;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.drill.Observation;
-import muster.engine.history.Terminology;
+import muster.engine.member.Terminology;
 import muster.engine.report.Figure;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;

@@ -1,6 +1,6 @@
 package muster.study.comparison;
 
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 
 /** A kind of failure, with the drill that reproduces it in each store. */
 public enum Scenario {

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Observation;
-import muster.engine.history.Prediction;
+import muster.engine.member.Prediction;
 import muster.engine.report.Figure;
 import muster.engine.report.JudgedRun;
 

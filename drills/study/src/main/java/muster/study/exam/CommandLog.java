@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.engine.json.Json;
 
 /**

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.ServerLog;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ServerLog;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.StatusSample;
 
 /**
  * Evaluates the tasks on etcd.

@@ -3,7 +3,7 @@ package muster.study.exam;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.engine.json.SchemaName;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.engine.report.Report;
 import muster.pages.Pages;
 import muster.pages.view.Column;

@@ -2,10 +2,10 @@ package muster.study.exam;
 
 import java.util.List;
 import java.util.stream.Stream;
-import muster.engine.history.Evidence;
-import muster.engine.history.ServerLog;
-import muster.engine.history.StatusSample;
-import muster.engine.history.StoreKind;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ServerLog;
+import muster.engine.member.StatusSample;
+import muster.engine.member.StoreKind;
 import muster.pages.runbook.SiteKind;
 
 /** Grades an exam from the evidence of its run. A pure function: the same evidence always yields the same grades. */

@@ -1,7 +1,7 @@
 package muster.study.exam;
 
 import java.util.List;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
 

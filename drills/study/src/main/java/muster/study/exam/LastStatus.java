@@ -2,10 +2,10 @@ package muster.study.exam;
 
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.Evidence;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /** The latest status of every member before a given time. */
 public final class LastStatus {

@@ -2,10 +2,10 @@ package muster.study.exam;
 
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

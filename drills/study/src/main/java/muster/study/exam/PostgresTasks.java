@@ -2,14 +2,14 @@ package muster.study.exam;
 
 import java.util.List;
 import java.util.Optional;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.Quantities;
 import muster.engine.check.WriteAccounting;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.LeadershipView;
 
 /**
  * Evaluates the split brain, and the recovery of a cluster.

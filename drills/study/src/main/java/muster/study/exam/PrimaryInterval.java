@@ -3,10 +3,10 @@ package muster.study.exam;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import muster.engine.history.Evidence;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
+import muster.engine.call.LogPosition;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 
 /**
  * A period in which one server continuously reported itself as primary on one timeline, from the first such status sample to the last.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import muster.engine.command.ForeignText;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.Lane;
 import muster.engine.report.Findings.RolePeriod;

@@ -3,7 +3,7 @@ package muster.study.history;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import muster.engine.history.StateFolder;
+import muster.engine.evidence.StateFolder;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
 

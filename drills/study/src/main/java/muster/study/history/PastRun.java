@@ -7,7 +7,7 @@ import java.util.Optional;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
-import muster.engine.history.Timers;
+import muster.engine.member.Timers;
 import muster.engine.report.Findings;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantComparison;

@@ -9,11 +9,11 @@ import muster.engine.cluster.Site;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
-import muster.engine.history.LeadershipView;
-import muster.engine.history.Member;
-import muster.engine.history.Quorum;
-import muster.engine.history.StoreKind;
-import muster.engine.run.ClusterHealth;
+import muster.engine.member.LeadershipView;
+import muster.engine.member.Member;
+import muster.engine.member.Quorum;
+import muster.engine.member.StoreKind;
+import muster.engine.plan.ClusterHealth;
 import muster.sites.OpenCluster;
 import muster.study.error.StudyError;
 

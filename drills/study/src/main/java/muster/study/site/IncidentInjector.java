@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.lab.Lab;
 import muster.lab.LabProcess;
 import muster.lab.ProcessSignal;

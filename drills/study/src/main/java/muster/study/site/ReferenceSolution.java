@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.lab.Lab;
 import muster.lab.LabProcess;
 import muster.study.error.StudyError;

@@ -10,9 +10,9 @@ import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
-import muster.engine.history.StatusSample;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
 import muster.sites.OpenCluster;
 import muster.study.error.StudyError;
 

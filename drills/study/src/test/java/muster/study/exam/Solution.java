@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.ServerLog;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
+import muster.engine.evidence.ServerLog;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import muster.engine.history.TypedCommand;
+import muster.engine.evidence.TypedCommand;
 import muster.study.exam.CommandLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -13,7 +13,7 @@ import muster.engine.cluster.ResolvedFault;
 import muster.engine.error.UserException;
 import muster.engine.fault.NodeFault;
 import muster.engine.fault.ScriptedSite;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.study.error.StudyError;
 import muster.study.exam.Incident;
 import muster.study.exam.Incident.Kind;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Folders;
+import muster.engine.storage.Folders;
 import muster.engine.yaml.YamlNode;
 import muster.telemetry.prometheus.RunPrometheus;
 

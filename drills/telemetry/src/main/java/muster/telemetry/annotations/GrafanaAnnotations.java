@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package muster.telemetry.metrics;
 
 import java.util.List;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 
 /** The values of the labels for calls. There are only a few, regardless of the drill. */
 final class CallLabels {

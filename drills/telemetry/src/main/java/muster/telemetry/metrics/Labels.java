@@ -2,7 +2,7 @@ package muster.telemetry.metrics;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import muster.engine.history.MetricScrape;
+import muster.engine.member.MetricScrape;
 
 /**
  * The ordered labels of a series.

@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import muster.engine.history.Event;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
-import muster.engine.history.RunFacts;
-import muster.engine.history.StatusSample;
-import muster.engine.run.LiveStats;
+import muster.engine.call.Operation;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.JournalEntry;
+import muster.engine.evidence.RunFacts;
+import muster.engine.member.Member;
+import muster.engine.member.StatusSample;
+import muster.engine.run.monitor.LiveStats;
 
 /**
  * The metrics of a running drill, with the same names as in {@code metrics.om}. This class receives the drill's events and calls, but

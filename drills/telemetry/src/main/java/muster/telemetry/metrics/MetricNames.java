@@ -1,7 +1,7 @@
 package muster.telemetry.metrics;
 
 import java.util.Locale;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 
 /** Muster's own metrics. The file of a run has the same names and labels as the metrics during the run. */
 enum MetricNames {

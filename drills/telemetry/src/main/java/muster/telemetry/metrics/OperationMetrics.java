@@ -2,7 +2,7 @@ package muster.telemetry.metrics;
 
 import java.util.Map;
 import java.util.TreeMap;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import muster.engine.history.OperationList;
 
 /** The number and duration of a run's calls over time. */

@@ -1,7 +1,7 @@
 package muster.telemetry.metrics;
 
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import muster.engine.history.JournalEntry;
-import muster.engine.history.RunFolder;
+import muster.engine.evidence.JournalEntry;
+import muster.engine.evidence.RunFolder;
 import muster.engine.report.Report;
 
 /**

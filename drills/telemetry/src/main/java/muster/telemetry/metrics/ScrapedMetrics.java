@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import muster.engine.history.ChecksummedLines;
-import muster.engine.history.MetricScrape;
-import muster.engine.history.RunFacts;
+import muster.engine.evidence.RunFacts;
 import muster.engine.json.Json;
+import muster.engine.member.MetricScrape;
+import muster.engine.storage.ChecksummedLines;
 
 /**
  * The servers' own metrics, with the labels that Prometheus adds when it scrapes: {@code job} and {@code instance}. Also adds the series

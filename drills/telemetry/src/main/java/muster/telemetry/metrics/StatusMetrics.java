@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 import muster.telemetry.metrics.StoreSample.MemberSample;
 import org.jspecify.annotations.Nullable;
 

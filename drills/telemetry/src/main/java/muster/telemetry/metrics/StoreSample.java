@@ -1,7 +1,7 @@
 package muster.telemetry.metrics;
 
 import java.util.List;
-import muster.engine.history.StatusSample;
+import muster.engine.member.StatusSample;
 import org.jspecify.annotations.Nullable;
 
 /**

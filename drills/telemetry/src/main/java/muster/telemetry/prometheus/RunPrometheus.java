@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import muster.engine.command.ForeignText;
 import muster.engine.error.UserException;
-import muster.engine.history.Folders;
+import muster.engine.storage.Folders;
 import muster.telemetry.error.TelemetryError;
 
 /**

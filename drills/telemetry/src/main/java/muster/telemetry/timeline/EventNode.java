@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import muster.telemetry.timeline.EventTimeline.Source;
 import org.jspecify.annotations.Nullable;
 

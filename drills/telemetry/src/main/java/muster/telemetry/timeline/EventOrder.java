@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import muster.telemetry.timeline.EventTimeline.Item;
 import muster.telemetry.timeline.EventTimeline.Source;
 

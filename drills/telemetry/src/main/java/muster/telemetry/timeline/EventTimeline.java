@@ -1,7 +1,7 @@
 package muster.telemetry.timeline;
 
 import java.util.List;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.ServerLog;
-import muster.engine.history.StatusSample;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ServerLog;
+import muster.engine.member.StatusSample;
 import muster.telemetry.timeline.EventTimeline.Source;
 import org.jspecify.annotations.Nullable;
 

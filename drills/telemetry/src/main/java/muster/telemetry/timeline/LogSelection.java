@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import muster.engine.history.ServerLog;
+import muster.engine.evidence.ServerLog;
 
 /**
  * Reads the logs of etcd (JSON, also within K3s's log), of PostgreSQL, and of systemd about a server's unit. Selects the lines about

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.call.Interval;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 
 /** The messages between a program's nodes around each fault, as a timeline in which each arrival follows its sending. */
 public final class MessageTimeline {

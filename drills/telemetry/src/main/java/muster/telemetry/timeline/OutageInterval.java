@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

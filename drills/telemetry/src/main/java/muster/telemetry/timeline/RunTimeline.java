@@ -3,11 +3,11 @@ package muster.telemetry.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ServerLog;
 import muster.engine.history.OperationList;
-import muster.engine.history.ServerLog;
 import muster.telemetry.timeline.EventTimeline.Source;
 import org.jspecify.annotations.Nullable;
 

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import muster.engine.call.Interval;
 import muster.engine.cluster.Shell;
 import muster.engine.cluster.Site;
 import muster.engine.command.ShellCommand;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
-import muster.engine.history.ServerLog;
+import muster.engine.evidence.ServerLog;
 import muster.engine.json.Json;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the servers' logs with the evidence of a run, because a lab is deleted with its logs soon afterwards. */

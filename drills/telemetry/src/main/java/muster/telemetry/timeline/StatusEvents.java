@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.StatusSample;
-import muster.engine.history.Terminology;
+import muster.engine.call.Interval;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.StatusSample;
+import muster.engine.member.Terminology;
 import muster.telemetry.timeline.EventTimeline.Source;
 import org.jspecify.annotations.Nullable;
 

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.StoreKind;
-import muster.engine.history.TraceContext;
+import muster.engine.call.Interval;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.TraceContext;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.StoreKind;
 
 /** Creates the spans for a sample of the calls. The calls to each member have a common parent span. */
 final class CallSpans {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import muster.engine.call.Operation;
 import muster.engine.check.register.StaleReads;
 import muster.engine.check.register.Staleness;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
+import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
 /**

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.logging.Logger;
-import muster.engine.history.ServerLog;
+import muster.engine.evidence.ServerLog;
 import muster.engine.report.Report;
 
 /**

@@ -7,9 +7,9 @@ import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
+import muster.engine.call.Interval;
 import muster.engine.command.ForeignText;
-import muster.engine.history.Interval;
-import muster.engine.history.Passwords;
+import muster.engine.evidence.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /**

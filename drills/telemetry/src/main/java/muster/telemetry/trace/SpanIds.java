@@ -1,7 +1,7 @@
 package muster.telemetry.trace;
 
 import io.opentelemetry.sdk.trace.IdGenerator;
-import muster.engine.history.TraceContext;
+import muster.engine.call.TraceContext;
 
 /** Gives OpenTelemetry the IDs that {@link TraceContext} derives from a run, so that the same evidence always has the same IDs. */
 final class SpanIds implements IdGenerator {

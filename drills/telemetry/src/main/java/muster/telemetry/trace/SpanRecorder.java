@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 
 /** Converts drafts to OpenTelemetry spans in one trace. The spans contain no data about this process, its machine or its environment. */
 final class SpanRecorder {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.StatusSample.Role;
+import muster.engine.member.StatusSample.Role;
 import muster.telemetry.metrics.StoreSample.MemberSample;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import muster.engine.history.ServerLog;
+import muster.engine.evidence.ServerLog;
 import org.junit.jupiter.api.Test;
 
 class LogSelectionTest {

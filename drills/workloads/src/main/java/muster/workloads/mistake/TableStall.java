@@ -1,7 +1,7 @@
 package muster.workloads.mistake;
 
 import java.util.function.BooleanSupplier;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.engine.workload.Caller;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;

@@ -2,12 +2,12 @@ package muster.workloads.mistake;
 
 import java.util.List;
 import java.util.Optional;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.cluster.Request;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
+import muster.engine.member.Member;
 import muster.engine.workload.Caller;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import muster.engine.call.Interval;
+import muster.engine.call.Operation;
 import muster.engine.check.Quantities;
-import muster.engine.history.Interval;
-import muster.engine.history.Operation;
 
 /**
  * How long the elements of a set took from their request until every node had them. Only reads show that, so each time lies between the

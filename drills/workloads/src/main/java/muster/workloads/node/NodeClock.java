@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
+import muster.engine.evidence.Evidence;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.WorkloadDefinition;
 import muster.workloads.trace.ClockGrows;

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 import muster.engine.workload.ProgramContext;
 
 /** What the workloads of gossip and CRDTs share: the last reads, and the cost in messages. */

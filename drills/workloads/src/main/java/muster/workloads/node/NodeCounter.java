@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.CheckFigures;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
 import muster.engine.workload.ProgramContext;
 import muster.engine.workload.WorkloadDefinition;
 

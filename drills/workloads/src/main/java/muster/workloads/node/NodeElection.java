@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.StoreKind;
+import muster.engine.member.StoreKind;
 import muster.engine.shape.Field;
 import muster.engine.shape.QuantityFormat;
 import muster.engine.workload.Binding;

@@ -12,8 +12,8 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 
 /**
  * Each message between nodes has a clock, and a node's clock grows. Threads may write messages in another order than they stamped them, and

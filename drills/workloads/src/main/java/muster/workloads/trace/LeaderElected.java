@@ -19,9 +19,9 @@ import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.LeaderClaim;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
-import muster.engine.history.Quorum;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
+import muster.engine.member.Quorum;
 import org.jspecify.annotations.Nullable;
 
 /**

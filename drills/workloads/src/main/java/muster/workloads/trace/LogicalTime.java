@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.NodeEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

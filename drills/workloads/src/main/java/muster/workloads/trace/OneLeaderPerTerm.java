@@ -12,8 +12,8 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.LeaderClaim;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 
 /**
  * Raft's election safety: a term has at most one leader. Where the votes can be read from the messages, a node that votes twice in a term

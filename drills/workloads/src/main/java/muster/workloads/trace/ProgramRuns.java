@@ -6,8 +6,8 @@ import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 
 /** No node ends by itself, or writes something that is no message of the protocol. */
 public record ProgramRuns() implements WorkloadCheck {

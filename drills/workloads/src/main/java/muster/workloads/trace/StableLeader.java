@@ -3,15 +3,15 @@ package muster.workloads.trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
 import muster.engine.check.SteadyPeriod;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.LeaderClaim;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
 
 /**
  * No new leader appears during a steady step without a fault. If the nodes had not agreed on a leader before the step, its first election

@@ -7,8 +7,8 @@ import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.history.Evidence;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
 
 /** A node that starts again sends no lower term than it did before. Undecided if no such node sent a term. */
 public record TermSurvives() implements WorkloadCheck {

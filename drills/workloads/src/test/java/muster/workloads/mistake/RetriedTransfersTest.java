@@ -4,7 +4,7 @@ import static muster.workloads.mistake.VariantCalls.TIMED_OUT;
 import static muster.workloads.mistake.VariantCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import muster.engine.history.Outcome;
+import muster.engine.call.Outcome;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.function.LongPredicate;
-import muster.engine.history.Outcome;
+import muster.engine.call.Outcome;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;

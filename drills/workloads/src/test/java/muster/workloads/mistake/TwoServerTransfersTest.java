@@ -3,8 +3,8 @@ package muster.workloads.mistake;
 import static muster.workloads.mistake.VariantCalls.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import muster.engine.history.Outcome;
-import muster.engine.history.RefusalCode;
+import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantResult;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package muster.workloads.mistake;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 import muster.engine.workload.ComparedWorkload;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;

@@ -1,8 +1,8 @@
 package muster.workloads.node;
 
 import muster.engine.check.Check;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 
 /**
  * The three runs that every check must have.

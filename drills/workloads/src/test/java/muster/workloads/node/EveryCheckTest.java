@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import muster.engine.check.Check;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Verdict;
-import muster.engine.history.EvidenceBuilder;
+import muster.engine.evidence.EvidenceBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -2,12 +2,12 @@ package muster.workloads.node;
 
 import java.time.Duration;
 import java.util.List;
+import muster.engine.call.Outcome;
 import muster.engine.check.HistoryBuilder;
 import muster.engine.check.WorkloadCheck;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.NodeEvent;
-import muster.engine.history.Outcome;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
+import muster.engine.evidence.NodeEvent;
 import muster.workloads.mistake.RetriedTransfers;
 import muster.workloads.mistake.VariantCalls;
 import muster.workloads.trace.ClockGrows;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import muster.engine.call.Interval;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.BrokenGuarantees;
 import muster.engine.check.DurationLimit;
@@ -27,10 +28,9 @@ import muster.engine.check.WriteGap;
 import muster.engine.check.WriteLatency;
 import muster.engine.check.WritesStop;
 import muster.engine.check.session.Guarantee;
-import muster.engine.history.Event;
-import muster.engine.history.Evidence;
-import muster.engine.history.EvidenceBuilder;
-import muster.engine.history.Interval;
+import muster.engine.evidence.Event;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.EvidenceBuilder;
 
 /** The cases of the checks of reads and writes. Times are milliseconds. */
 final class StoreCheckCases {

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.call.Interval;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
-import muster.engine.history.Evidence;
-import muster.engine.history.Interval;
-import muster.engine.history.Member;
-import muster.engine.history.NodeEvent;
+import muster.engine.evidence.Evidence;
+import muster.engine.evidence.NodeEvent;
+import muster.engine.member.Member;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a program's nodes in the order of time, with the queries that several checks and pages share. */

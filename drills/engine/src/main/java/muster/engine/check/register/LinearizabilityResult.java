@@ -1,7 +1,7 @@
 package muster.engine.check.register;
 
 import java.util.List;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 
 /** The result of the linearizability check for a history of registers. */
 public sealed interface LinearizabilityResult {

@@ -1,8 +1,8 @@
 package muster.engine.check.register;
 
-import muster.engine.history.LogPosition;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.LogPosition;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the values that clients observed. */

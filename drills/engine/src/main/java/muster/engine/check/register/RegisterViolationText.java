@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import muster.checker.search.Violation;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.history.OperationList;
-import muster.engine.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Describes violations of linearizability: which client received which value, and how much too late. */

@@ -12,7 +12,7 @@ import muster.checker.history.CallType;
 import muster.checker.model.RegisterCheck;
 import muster.checker.search.CheckerResult;
 import muster.checker.search.SearchBudget;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package muster.engine.check.register;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
 

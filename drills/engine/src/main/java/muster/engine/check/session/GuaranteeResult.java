@@ -1,7 +1,7 @@
 package muster.engine.check.session;
 
 import java.util.List;
-import muster.engine.history.Operation;
+import muster.engine.call.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**

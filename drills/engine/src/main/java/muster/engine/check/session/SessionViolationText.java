@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import muster.engine.call.Operation;
 import muster.engine.check.register.ObservedValues;
-import muster.engine.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Describes violations of session guarantees: what a client read, and what the client or the server had shown before. */

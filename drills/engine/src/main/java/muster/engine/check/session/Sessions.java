@@ -12,8 +12,8 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import muster.checker.search.IndexSort;
+import muster.engine.call.Operation;
 import muster.engine.check.register.WrittenValues;
-import muster.engine.history.Operation;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package muster.engine.check.register;
 
 import java.util.List;
 import java.util.Objects;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by definition whether a history is linearizable: tries every order. Only practical for a few operations on one register. */

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import muster.checker.search.SearchBudget;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import org.junit.jupiter.api.Test;
 
 class RegistersTest {

@@ -3,8 +3,8 @@ package muster.engine.check.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import muster.engine.call.Operation;
 import muster.engine.check.register.ObservedValues;
-import muster.engine.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Checks session guarantees by definition: tries every pair and every quadruple of operations. Only practical for short histories. */

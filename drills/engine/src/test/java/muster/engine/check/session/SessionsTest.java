@@ -7,9 +7,9 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.HistoryBuilder;
-import muster.engine.history.Operation;
-import muster.engine.history.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** Each guarantee with a history that breaks only this one, and with histories that almost break it. */

@@ -3,7 +3,7 @@ package muster.postgres.reconcile.salvage;
 import java.nio.file.Path;
 import java.util.List;
 import muster.engine.error.ClusterException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.reconcile.server.ServerPair;
 import muster.postgres.reconcile.survey.SplitBrain;

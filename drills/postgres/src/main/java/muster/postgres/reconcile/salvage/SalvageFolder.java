@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import muster.engine.error.UserException;
-import muster.engine.history.Folders;
+import muster.engine.storage.Folders;
 import muster.postgres.error.PostgresError;
 import muster.postgres.reconcile.survey.SplitBrainSurvey;
 import muster.postgres.reconcile.survey.Unsalvageable;

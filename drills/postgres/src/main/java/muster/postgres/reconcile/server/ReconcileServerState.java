@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.SingleRowQuery;
 import muster.postgres.wal.Lsn;
 import muster.postgres.wal.TimelineHistory;

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import muster.engine.error.ClusterException;
 import muster.engine.error.UserException;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.PostgresOutcomes;
 import muster.postgres.connection.SingleRowQuery;

@@ -2,7 +2,7 @@ package muster.postgres.reconcile.standby;
 
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.error.PostgresError;
 
 /**

@@ -1,7 +1,7 @@
 package muster.postgres.reconcile.standby;
 
 import java.util.List;
-import muster.engine.history.ByteSize;
+import muster.engine.storage.ByteSize;
 import muster.postgres.reconcile.salvage.TrialServer;
 
 /**

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.ConnectionString;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;

@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.connection.PostgresAccess;
 import muster.postgres.connection.PostgresConnections;
 import muster.postgres.connection.SingleRowQuery;

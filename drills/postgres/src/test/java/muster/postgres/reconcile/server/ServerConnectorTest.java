@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.time.Duration;
-import muster.engine.history.Member;
+import muster.engine.member.Member;
 import muster.postgres.reconcile.TestPair;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
