@@ -15,6 +15,9 @@ import muster.nodes.reference.RaftNode;
 public final class PlantedBugs {
     private static final Path DISK = Path.of("raft.jsonl");
 
+    /** Read before a node exists, because a node creates the file. */
+    private static final boolean RESTARTED = Files.exists(DISK);
+
     private PlantedBugs() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -106,7 +109,7 @@ public final class PlantedBugs {
             case "no-cas" -> new ServiceCounter(false, true);
             case "fades" ->
                 new RaftNode() {
-                    private final long fadesAt = now() + (Files.exists(DISK) ? 0 : 20_000);
+                    private final long fadesAt = now() + (RESTARTED ? 0 : 20_000);
                     private int requests;
 
                     @Override

@@ -41,7 +41,7 @@ public enum RefusalCode {
         return StoredNames.kebab(name());
     }
 
-    /** @throws IllegalArgumentException if no code has this word */
+    /** Returns the code with this word, and throws an {@link IllegalArgumentException} if none has it. */
     public static RefusalCode of(String id) {
         return Optional.ofNullable(BY_ID.get(id))
                 .orElseThrow(() -> new IllegalArgumentException("unknown code: " + id));

@@ -61,9 +61,7 @@ public final class StatusPoller implements AutoCloseable {
                 : PERIOD;
     }
 
-    /**
-     * @throws IOException if a status sample could not be written
-     */
+    /** Throws the error of a status sample that could not be written, if there was one. */
     public void check() throws IOException {
         IOException error = failure.get();
         if (error != null) {
