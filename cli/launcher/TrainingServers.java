@@ -104,18 +104,18 @@ public final class TrainingServers {
             "version=15.1 recovering=f written=0/2000 replayed=0/2000 status sender_host sender_port received_tli waiters=0 longest=0"
                     + " clients=1 synchronous_names= commit_level=on hints_logged=on checksums=on full_page_writes=on"
                     + " segment_bytes=16777216 read_only=f monitors=t started=1 port=@port@ folder=/data cluster_name= superuser=postgres"
-                    + " subscriptions",
+                    + " subscriptions flushes=t",
             "SELECT name, setting",
             "name=max_connections setting=100 fixed=f",
             "SELECT (SELECT count",
-            "connected=1 most=100 reserved=3 datname=postgres xid_age=1 freeze_age=200000000 segment_bytes=16777216"
-                    + " max_wal_bytes=1073741824 archive_fails=f read_only_database",
+            "connected=1 idle=0 most=100 reserved=3 datname=postgres xid_age=1 freeze_age=200000000 segment_bytes=16777216"
+                    + " max_wal_bytes=1073741824 archive_fails=f archive_unset=f read_only_database",
             "SELECT (SELECT string_agg",
             "sessions configured_by cluster_name= upstream",
             "SELECT r.application_name",
             "application_name=p2 address=127.0.0.2 slot_name=p2 sync_state=async lag reply_age kind=STANDBY",
             "SELECT s.slot_name",
-            "slot_name=p2 active=t wal_status=reserved retained=0 excessive=f",
+            "slot_name=p2 active=t wal_status=reserved retained=0 excessive=f logical=f bounded=f",
             "SELECT ",
             "value");
 

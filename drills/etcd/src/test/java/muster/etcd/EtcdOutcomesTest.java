@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,6 @@ final class EtcdOutcomesTest {
                 "INVALID_ARGUMENT    | etcdserver: duplicate key given in txn request",
                 "OUT_OF_RANGE        | etcdserver: mvcc: required revision has been compacted",
                 "RESOURCE_EXHAUSTED  | etcdserver: too many requests",
-                "NOT_FOUND           | etcdserver: requested lease not found",
                 "FAILED_PRECONDITION | etcdserver: rpc not supported for learner",
                 "PERMISSION_DENIED   | etcdserver: permission denied",
                 "UNAUTHENTICATED     | etcdserver: invalid auth token",
@@ -33,6 +33,13 @@ final class EtcdOutcomesTest {
             })
     void statusOfRejectedCall_isRefused(Status.Code code, String text) {
         assertThat(of(code.toStatus().withDescription(text))).isEqualTo(new Outcome.Refused(text));
+    }
+
+    @Test
+    void missingLease_isRefusedAsNotFound() {
+        String text = "etcdserver: requested lease not found";
+        assertThat(of(Status.NOT_FOUND.withDescription(text)))
+                .isEqualTo(new Outcome.Refused(RefusalCode.NOT_FOUND, text));
     }
 
     @ParameterizedTest

@@ -160,16 +160,17 @@ public record ServiceReturns(Set<String> excused) implements Check {
         }
         // The client of a silent member waits, and so makes too few calls to show among the others.
         return calls.stream()
-                .collect(Collectors.groupingBy(Operation::endpoint, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        Operation::endpoint, TreeMap::new, Collectors.summarizingInt(call -> call.failed() ? 1 : 0)))
                 .entrySet()
                 .stream()
-                .filter(member -> member.getValue().size() >= NEEDED
-                        && member.getValue().stream().allMatch(Operation::failed))
+                .filter(member -> member.getValue().getCount() >= NEEDED
+                        && member.getValue().getMin() == 1)
                 .findFirst()
                 .map(member -> "%s answered none of %s"
                         .formatted(
                                 member.getKey(),
-                                Quantities.count(member.getValue().size(), "call")))
+                                Quantities.count(member.getValue().getCount(), "call")))
                 .or(() -> acknowledged(calls) == 0 || declined(calls, atFirst)
                         ? Optional.of(
                                 "only %s of %s succeeded".formatted(Quantities.grouped(acknowledged(calls)), counted))
@@ -181,14 +182,17 @@ public record ServiceReturns(Set<String> excused) implements Check {
         return expected >= NEEDED_FOR_DECLINE && acknowledged(calls) * DECLINE < expected;
     }
 
-    /** An operation with parts fails with them, so only the outermost ones count. */
+    /** Returns a view, because a long step has too many calls to hold as objects. */
     private List<Operation> sent(Evidence evidence, Interval time) {
         OperationList calls = evidence.calls();
-        return calls
-                .where(index -> calls.sentNanos(index) >= time.fromNanos() && calls.sentNanos(index) < time.toNanos())
-                .stream()
-                .filter(call -> call.parent() == null && !excused.contains(call.key()))
-                .toList();
+        return calls.where(index -> calls.sentNanos(index) >= time.fromNanos()
+                && calls.sentNanos(index) < time.toNanos()
+                && counts(calls.get(index)));
+    }
+
+    /** An operation with parts fails with them, so only the outermost ones count. */
+    private boolean counts(Operation call) {
+        return call.parent() == null && !excused.contains(call.key());
     }
 
     private static List<Operation> failed(List<Operation> calls) {

@@ -33,6 +33,7 @@ public final class RunCopy {
             "kind",
             "function",
             "outcome",
+            "code",
             "key",
             "argument",
             "expected",

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.kubernetes.ApiRequests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,19 +27,19 @@ final class ApiOutcomesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "400 | the request is not valid",
-                "401 | Unauthorized",
-                "403 | configmaps is forbidden: User \"look\" cannot patch resource \"configmaps\"",
-                "404 | configmaps \"k0\" not found",
-                "409 | Operation cannot be fulfilled on configmaps \"k0\": the object has been modified",
-                "409 | configmaps \"k0\" already exists",
-                "413 | Request entity too large: limit is 3145728",
-                "422 | ConfigMap \"k0\" is invalid: []: Too long: may not be more than 1048576 bytes",
-                "429 | The apiserver is shutting down, please try again later."
+                "400 | OTHER     | the request is not valid",
+                "401 | OTHER     | Unauthorized",
+                "403 | OTHER     | configmaps is forbidden: User \"look\" cannot patch resource \"configmaps\"",
+                "404 | NOT_FOUND | configmaps \"k0\" not found",
+                "409 | CONFLICT  | Operation cannot be fulfilled on configmaps \"k0\": the object has been modified",
+                "409 | CONFLICT  | configmaps \"k0\" already exists",
+                "413 | OTHER     | Request entity too large: limit is 3145728",
+                "422 | OTHER     | ConfigMap \"k0\" is invalid: []: Too long: may not be more than 1048576 bytes",
+                "429 | OTHER     | The apiserver is shutting down, please try again later."
             })
-    void clientError_isRefused(int status, String message) {
+    void clientError_isRefused(int status, RefusalCode code, String message) {
         assertThat(ApiOutcomes.of(reply(status, message)))
-                .isEqualTo(new Outcome.Refused("HTTP %d: %s".formatted(status, message)));
+                .isEqualTo(new Outcome.Refused(code, "HTTP %d: %s".formatted(status, message)));
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import muster.engine.call.Operation;
 import muster.engine.call.Outcome;
+import muster.engine.call.RefusalCode;
 import muster.engine.cluster.Call;
 import muster.engine.cluster.Client;
 import muster.engine.error.ClusterException;
@@ -67,7 +68,7 @@ final class KubernetesStoreTest {
                 .isInstanceOf(Outcome.Acked.class);
         api.changes(ONE, 409, "{\"kind\":\"Status\",\"message\":\"the object has been modified\"}");
         assertThat(send(Operation.Kind.COMPARE_AND_SET, "v2", "v1"))
-                .isEqualTo(new Outcome.Refused("HTTP 409: the object has been modified"));
+                .isEqualTo(new Outcome.Refused(RefusalCode.CONFLICT, "HTTP 409: the object has been modified"));
     }
 
     @Test
@@ -115,7 +116,7 @@ final class KubernetesStoreTest {
     void unknownPath_isRefusedNotReadAsEmptyRegister() throws Exception {
         api.says(ONE, 404, "404 page not found");
         assertThat(send(Operation.Kind.READ, null, null))
-                .isEqualTo(new Outcome.Refused("HTTP 404: 404 page not found"));
+                .isEqualTo(new Outcome.Refused(RefusalCode.NOT_FOUND, "HTTP 404: 404 page not found"));
     }
 
     @Test
