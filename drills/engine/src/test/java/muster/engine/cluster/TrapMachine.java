@@ -62,7 +62,12 @@ public final class TrapMachine implements AutoCloseable {
                 *list-unit-files*) ;;
                 *start*)
                     # A reset ends by itself.
-                    grep -rqs '^Restart=no' /run/systemd && exit 0
+                    if grep -rqs '^Restart=no' /run/systemd; then
+                        launch=/var/lib/muster/launch
+                        sh $launch/start
+                        echo 'Managed etcd cluster membership has been reset' >>"$(cat $launch/log)"
+                        exit 0
+                    fi
                     tail -f /dev/null >/dev/null 2>&1 &
                     echo $! >/run/main
                     ;;
