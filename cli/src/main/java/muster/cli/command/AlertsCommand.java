@@ -161,7 +161,8 @@ public final class AlertsCommand extends MusterCommand {
         Duration fault = Duration.ofNanos(
                 evidence.faultWindow().map(Interval::widthNanos).orElse(0L));
         AlertsScreen screen = new AlertsScreen(terminal().outStyle());
-        stdout().print(screen.show(evidence.facts().run(), fault, rules, findings));
+        stdout().print(screen.show(
+                evidence.facts().run(), fault, rules.intervals(), rules.hasGroupIntervals(), findings));
     }
 
     private PrometheusRules rules(String store) throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import muster.engine.command.ForeignText;
 import muster.telemetry.alerts.AlertEvaluation;
 import muster.telemetry.alerts.AlertFinding;
-import muster.telemetry.alerts.PrometheusRules;
+import muster.telemetry.alerts.PrometheusIntervals;
 
 /** Shows which alerts a drill would have fired, and when. */
 public final class AlertsScreen {
@@ -24,15 +24,20 @@ public final class AlertsScreen {
     }
 
     /** Returns the text to print, with one line for each alert in the order of the rules. */
-    public String show(String run, Duration fault, PrometheusRules rules, List<AlertFinding> findings) {
+    public String show(
+            String run,
+            Duration fault,
+            PrometheusIntervals intervals,
+            boolean groupIntervals,
+            List<AlertFinding> findings) {
         StringBuilder text = new StringBuilder();
         text.append(style.strong(run)).append('\n');
         String how = "The fault lasted %s. Prometheus scrapes every %s and evaluates every %s%s."
                 .formatted(
                         AlertEvaluation.length(fault),
-                        AlertEvaluation.length(rules.intervals().scrape()),
-                        AlertEvaluation.length(rules.intervals().evaluation()),
-                        rules.hasGroupIntervals() ? ", or at the interval of a rule's group" : "");
+                        AlertEvaluation.length(intervals.scrape()),
+                        AlertEvaluation.length(intervals.evaluation()),
+                        groupIntervals ? ", or at the interval of a rule's group" : "");
         text.append(String.join("\n", Paragraph.wrap(how, Paragraph.COLUMNS))).append("\n\n");
         Map<String, Long> uses =
                 findings.stream().collect(Collectors.groupingBy(AlertFinding::alert, Collectors.counting()));

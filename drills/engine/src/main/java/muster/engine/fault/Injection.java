@@ -2,6 +2,7 @@ package muster.engine.fault;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import muster.engine.call.Interval;
 import muster.engine.cluster.ManagerRequest;
@@ -225,5 +226,20 @@ public final class Injection implements AutoCloseable {
         String what = "%s of %s failed".formatted(fault.fault(), intent.member());
         String why = guard.why(result);
         throw new ClusterException(EngineError.RECOVERY_FAILED.with(what, why.isBlank() ? otherwise : why));
+    }
+
+    /** Closes and removes all, from the top of the stack, even if one fails. Then throws the last failure. */
+    public static void closeAll(Deque<Injection> open) {
+        RuntimeException failure = null;
+        while (!open.isEmpty()) {
+            try {
+                open.pop().close();
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 }

@@ -114,7 +114,7 @@ final class StepRunner {
             open(armed).forEach(open::push);
             play(steps.subList(armed.step() - 1, steps.size()), armed.step(), "");
         } finally {
-            closeAll(open);
+            Injection.closeAll(open);
         }
     }
 
@@ -255,7 +255,7 @@ final class StepRunner {
             if (hit.isEmpty()) {
                 actionRunner.faultEnds();
             }
-            closeAll(new ArrayDeque<>(open));
+            Injection.closeAll(new ArrayDeque<>(open));
         }
         boolean leftOpen = open.stream().anyMatch(Injection::leftOpen);
         note(new Event.StepEnded(place, names + (leftOpen ? " NOT recovered" : " recovered")));
@@ -323,20 +323,6 @@ final class StepRunner {
                 recoversWithin,
                 inject.fault().downtime(),
                 inject.fault().byHand());
-    }
-
-    private static void closeAll(Deque<Injection> open) {
-        RuntimeException failure = null;
-        while (!open.isEmpty()) {
-            try {
-                open.pop().close();
-            } catch (RuntimeException e) {
-                failure = e;
-            }
-        }
-        if (failure != null) {
-            throw failure;
-        }
     }
 
     private void await(String place, Step.AwaitRedundancy await) throws InterruptedException {
