@@ -46,7 +46,7 @@ count() {
         rm -rf "$MUSTER_STATE_HOME"/runs/*
     done
     echo "$name: $found of $total"
-    [ "$((found + wanted * (total / 20)))" -ge "$total" ] || result=1
+    [ "$((found + (wanted > 0) * (total / 20)))" -ge "$total" ] || result=1
 }
 
 # bug TEXT WORD...: this command names the bug of the current case with this text.
@@ -95,7 +95,8 @@ for each; do
         fades) bug 'did not recover' run node-kv ;;
         gives-up) bug 'nobody stood again' run node-election ;;
         dies) bug 'no handler for topology' run node-broadcast ;;
-        floods) bug 'flood each other' run node-election ;;
+        # A flood leaves no evidence for a verdict, so the run is undecided.
+        floods) count "$each" "$rounds" 2 'flood each other' run node-election --program "$bugs $each" ;;
         right-counter) count "$each" "$rounds" 0 holds run node-counter --program "$bugs $each" ;;
         starters) starters ;;
         ring) count ring "$rounds" 0 holds node ring ;;
