@@ -60,6 +60,7 @@ class RecoverScriptTest {
                 'start k3s')
                     K3S_URL=https://10.0.0.9:6443 $(cat /run/systemd/system/k3s.service.d/* /etc/systemd/system/k3s.service.d/* 2>/dev/null | sed -n 's/^ExecStart=//p')
                     echo $? >/run/status
+                    ! grep -rqs '^Restart=no' /run/systemd || exit 0
                     ;;
                 *ExecMainCode*) echo 1 && exit ;;
                 *ExecMainStatus*) cat /run/status && exit ;;
