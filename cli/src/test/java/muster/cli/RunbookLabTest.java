@@ -13,7 +13,7 @@ import java.util.Set;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
-import muster.cli.rehearsal.PageCommandRunner;
+import muster.study.rehearsal.PageCommandRunner;
 import muster.cli.screen.Style;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;

@@ -41,7 +41,7 @@ class StoredFormatsTest {
             Map.entry("ledger", "muster.engine.fault.Ledger$Line"),
             Map.entry("messages", "muster.engine.evidence.NodeEvent"),
             Map.entry("ring", "muster.engine.report.RingResult"),
-            Map.entry("metric-receivers", "muster.cli.run.LastingReceivers"),
+            Map.entry("metric-receivers", "muster.telemetry.metrics.LastingReceivers"),
             Map.entry("progress", "muster.study.progress.ManualTicks"),
             Map.entry("reconciliation", "muster.postgres.reconcile.ReconcileEntry"),
             Map.entry("recovery", "muster.kubernetes.recover.RecoveryEntry"),

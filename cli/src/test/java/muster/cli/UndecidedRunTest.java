@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.screen.TourLesson;
 import muster.engine.error.Exit;
 import muster.engine.evidence.RunFolder;

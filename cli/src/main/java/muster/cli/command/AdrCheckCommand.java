@@ -8,7 +8,7 @@ import muster.catalog.SharedDecisions;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.run.RunDecisions;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.Quantities;

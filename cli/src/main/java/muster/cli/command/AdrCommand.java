@@ -15,7 +15,7 @@ import muster.cli.context.CliError;
 import muster.cli.flags.MeasureFlags;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.DecisionRuns;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.run.RunDecisions;
 import muster.cli.run.RunSeries;
 import muster.cli.screen.DecisionScreen;

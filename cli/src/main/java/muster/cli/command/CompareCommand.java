@@ -7,7 +7,7 @@ import muster.cli.context.CliError;
 import muster.cli.flags.MeasureFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.SteadinessFlags;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.run.RunSeries;
 import muster.cli.screen.ComparisonScreen;
 import muster.engine.error.Exit;

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import muster.cli.exam.ExerciseChoice;
 import muster.cli.exam.ExerciseClock;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;

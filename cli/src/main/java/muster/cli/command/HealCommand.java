@@ -3,7 +3,7 @@ package muster.cli.command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import muster.cli.run.LastingReceivers;
+import muster.telemetry.metrics.LastingReceivers;
 import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;

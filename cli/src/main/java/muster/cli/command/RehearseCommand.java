@@ -1,5 +1,7 @@
 package muster.cli.command;
 
+import muster.cli.run.RunFiles;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,13 +12,13 @@ import muster.cli.context.CliError;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.rehearsal.AttendedRehearsal;
 import muster.cli.rehearsal.GuidedRehearsal;
-import muster.cli.rehearsal.LabPageServers;
-import muster.cli.rehearsal.PageCommandRunner;
-import muster.cli.rehearsal.PageRecorder;
-import muster.cli.rehearsal.RehearsedCommand;
-import muster.cli.rehearsal.RehearsedPage;
+import muster.study.rehearsal.LabPageServers;
+import muster.study.rehearsal.PageCommandRunner;
+import muster.study.rehearsal.PageRecorder;
+import muster.study.rehearsal.RehearsedCommand;
+import muster.study.rehearsal.RehearsedPage;
 import muster.cli.rehearsal.RunbookPages;
-import muster.cli.rehearsal.SitePageServers;
+import muster.study.rehearsal.SitePageServers;
 import muster.cli.rehearsal.UnattendedRehearsal;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.SiteSession;
@@ -117,7 +119,7 @@ public final class RehearseCommand extends MusterCommand {
         Lab lab = Lab.require(state().lab());
         String text = RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE);
         List<PageCommand> page = PageCommand.of(text);
-        PageCommandRunner runner = new PageCommandRunner(context(), lab, page);
+        PageCommandRunner runner = new PageCommandRunner(state(), lab, page);
         if (!unattended && !record && terminal().answers()) {
             return new GuidedRehearsal(context(), lab, runner).lead(drill, PageStep.of(text)) ? Exit.OK : 1;
         }
@@ -175,7 +177,7 @@ public final class RehearseCommand extends MusterCommand {
     private Path store(Drill drill, SiteKind kind, RehearsedPage result) {
         RunbookFolder folder = RunbookCommand.installed(context());
         try {
-            RunbookRecording recording = PageRecorder.of(context(), kind, result);
+            RunbookRecording recording = PageRecorder.of(state(), kind, result, RunFiles.report(context(), result.run(), result.run().evidence()));
             return folder.record(
                     drill.name(),
                     kind.measures(drill)

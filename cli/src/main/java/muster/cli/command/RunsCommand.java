@@ -7,7 +7,7 @@ import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
-import muster.cli.run.ReportFile;
+import muster.pages.ReportFile;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;

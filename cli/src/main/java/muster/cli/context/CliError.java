@@ -121,8 +121,6 @@ public enum CliError implements ErrorTemplate {
     OPEN_FAULTS("a drill has left faults open"),
     OUT_OF_MEMORY("{reason}"),
     PACKAGES_MISSING("the lab cannot start without these packages"),
-    PAGE_COMMAND_FAILS("{node}: a command of the page fails before any fault: {command}: {reason}"),
-    PAGE_NEEDS_VALUES("a command of the page has a placeholder that you must replace: {command}"),
     PAGE_UNREADABLE("{page} cannot be read as text"),
     PASSWORD_IN_ADDRESS("{flag}: an address must not contain a password"),
     PASSWORD_IN_SERVER_ADDRESS(
@@ -144,7 +142,6 @@ public enum CliError implements ErrorTemplate {
             "the recovery stops the cluster and rebuilds it from one server. To confirm, type {site}{typed}"),
     REHEARSAL_NEEDS_TERMINAL(
             "Muster cannot cause the failure of {drill} on plain hosts; you do it yourself, which needs an interactive terminal"),
-    REPORT_UNREADABLE("{file}: {reason}"),
     REWIND_NOT_CONFIRMED("the reconciliation rewinds {loser}. To confirm, type its name{typed}. Nothing was changed."),
     RUN_WITHOUT_REPORT("{run} has no report"),
     SAME_STORE_TWICE("both stores are the same"),

@@ -1,5 +1,13 @@
 package muster.cli.rehearsal;
 
+import muster.study.rehearsal.SitePageServers;
+
+import muster.study.rehearsal.RehearsedPage;
+
+import muster.study.rehearsal.RehearsedCommand;
+
+import muster.study.rehearsal.PageShell;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

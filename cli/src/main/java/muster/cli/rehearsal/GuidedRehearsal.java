@@ -1,5 +1,13 @@
 package muster.cli.rehearsal;
 
+import muster.study.rehearsal.RehearsedCommand;
+
+import muster.study.rehearsal.PageCommandRunner;
+
+import muster.study.rehearsal.LabRoles;
+
+import muster.study.rehearsal.FirstInjection;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,15 @@
 package muster.cli.rehearsal;
 
+import muster.study.rehearsal.RehearsedPage;
+
+import muster.study.rehearsal.RehearsedCommand;
+
+import muster.study.rehearsal.PageShell;
+
+import muster.study.rehearsal.PageServers;
+
+import muster.study.rehearsal.FirstInjection;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

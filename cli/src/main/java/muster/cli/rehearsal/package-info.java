@@ -1,4 +1,4 @@
-/** Runs the commands of a runbook page during its failure, and records their output. */
+/** Leads a person through the rehearsal of a runbook page, or runs it unattended. */
 @NullMarked
 package muster.cli.rehearsal;
 

@@ -1,5 +1,7 @@
 package muster.cli.run;
 
+import muster.pages.ReportFile;
+
 import java.util.List;
 import java.util.stream.IntStream;
 import muster.catalog.SourcedDrill;

@@ -1,5 +1,7 @@
 package muster.cli.run;
 
+import muster.telemetry.metrics.LastingReceivers;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

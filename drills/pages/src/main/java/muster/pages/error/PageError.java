@@ -11,6 +11,7 @@ public enum PageError implements ErrorTemplate {
     PAGE_CONTAINS_SECRET("nothing was written: the page would still contain {secrets}"),
     PAGE_NOT_UTF8("{file}:{line}: this is not UTF-8, so the page was not written"),
     PAGE_TOO_LARGE("{file} is larger than {megabytes} MB, which no page is"),
+    REPORT_UNREADABLE("{file}: {reason}"),
     RUN_UNDECIDED("{run} is undecided, so no decision can be based on it"),
     RUN_WITHOUT_DECISION("{drill} names no decision with options"),
     RUNS_OF_DIFFERENT_DECISIONS("these runs do not measure the options of one decision: {drills}"),

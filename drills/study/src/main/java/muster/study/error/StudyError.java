@@ -14,6 +14,8 @@ public enum StudyError implements ErrorTemplate {
     NO_STANDBY("PostgreSQL has no standby"),
     NO_TARGET("no server of {store} has the role {role}"),
     PACKET_FILTER_FAILED("{member}: nft failed: {reason}"),
+    PAGE_COMMAND_FAILS("{node}: a command of the page fails before any fault: {command}: {reason}"),
+    PAGE_NEEDS_VALUES("a command of the page has a placeholder that you must replace: {command}"),
     PRACTICE_EXCEEDS_TOLERANCE("{site} cannot lose an etcd member without an outage, because it has only {count}"),
     PROGRAM_NOT_STARTED("{member}: nft cannot be run: {reason}"),
     SERVERS_NOT_RECOVERED("cluster-unhealthy", "the servers have not recovered: {reason}"),

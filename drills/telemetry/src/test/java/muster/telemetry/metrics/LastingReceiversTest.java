@@ -1,4 +1,4 @@
-package muster.cli.run;
+package muster.telemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,6 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
+
+import muster.engine.evidence.StateFolder;
 
 import java.io.IOException;
 import java.time.LocalDate;
@@ -34,11 +36,9 @@ public final class PageRecorder {
 
     private PageRecorder() {}
 
-    public static RunbookRecording of(CliContext context, SiteKind kind, RehearsedPage rehearsal) throws IOException {
-        RunFolder run = rehearsal.run();
-        Evidence evidence = run.evidence();
-        Report report = RunFiles.report(context, run, evidence);
-        RunFacts facts = evidence.facts();
+    /** Returns the recording. The path of the lab in {@code state} appears as {@code $LAB}. */
+    public static RunbookRecording of(StateFolder state, SiteKind kind, RehearsedPage rehearsal, Report report) {
+        RunFacts facts = report.findings().facts();
         return new RunbookRecording(
                 kind,
                 LocalDate.ofInstant(facts.started(), ZoneOffset.UTC).toString(),
@@ -49,17 +49,17 @@ public final class PageRecorder {
                                 .map(fact -> new RunbookRecording.Figure(fact.label(), fact.text()))
                                 .toList(),
                 rehearsal.commands().stream()
-                        .map(each -> output(context, kind, each))
+                        .map(each -> output(state, kind, each))
                         .toList());
     }
 
-    private static RunbookRecording.Output output(CliContext context, SiteKind kind, RehearsedCommand each) {
+    private static RunbookRecording.Output output(StateFolder state, SiteKind kind, RehearsedCommand each) {
         String part = PARTS.getOrDefault(each.command().section(), "");
         String when = part.equals("verify") ? "after the recovery:" : "while the fault was active:";
         List<String> lines = Stream.of(each.result().out(), each.result().err())
                 .flatMap(String::lines)
                 .map(line -> ForeignText.visible(line.stripTrailing())
-                        .replace(context.state().lab().toString(), "$LAB"))
+                        .replace(state.lab().toString(), "$LAB"))
                 .filter(line -> !line.isBlank())
                 .map(line -> line.length() > COLUMNS ? line.substring(0, COLUMNS) + "…" : line)
                 .toList();

@@ -1,4 +1,6 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
+
+import muster.study.error.StudyError;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ public final class SitePageServers implements PageServers {
         for (PageCommand command : page) {
             if (!command.changes() && command.hasExample()) {
                 throw new UserException(
-                        CliError.PAGE_NEEDS_VALUES.with(command.text()),
+                        StudyError.PAGE_NEEDS_VALUES.with(command.text()),
                         "follow that page by hand; muster runbook DRILL --site NAME prints it");
             }
         }
@@ -64,7 +66,7 @@ public final class SitePageServers implements PageServers {
                 Shell.Result result = run(node, command);
                 if (!result.ok()) {
                     throw new UserException(
-                            CliError.PAGE_COMMAND_FAILS.with(node, command.text(), result.errorText()),
+                            StudyError.PAGE_COMMAND_FAILS.with(node, command.text(), result.errorText()),
                             Suggestion.of(
                                     "muster status --site %s", cluster.site().name()));
                 }
@@ -73,7 +75,7 @@ public final class SitePageServers implements PageServers {
     }
 
     /** Returns the name of the leader or primary; empty if there is none, or more than one. */
-    List<String> leader() throws InterruptedException {
+    public List<String> leader() throws InterruptedException {
         LeadershipView view = cluster.status();
         return view.leadership() instanceof LeadershipView.AgreedLeader agreed ? List.of(agreed.leader()) : List.of();
     }

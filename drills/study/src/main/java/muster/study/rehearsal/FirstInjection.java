@@ -1,4 +1,4 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +10,14 @@ import muster.engine.evidence.Event;
 import muster.engine.evidence.JournalEntry;
 
 /** Waits for the first injection of a running drill, and for the faults that are injected into the same members meanwhile. */
-final class FirstInjection implements Consumer<JournalEntry> {
+public final class FirstInjection implements Consumer<JournalEntry> {
 
     private final CountDownLatch effective;
     private final List<String> members = new ArrayList<>();
     private final boolean provoked;
     private volatile boolean ended;
 
-    FirstInjection(Drill drill) {
+    public FirstInjection(Drill drill) {
         provoked = !drill.steps(Step.Provoke.class).isEmpty();
         effective = new CountDownLatch(
                 provoked
@@ -43,7 +43,7 @@ final class FirstInjection implements Consumer<JournalEntry> {
     }
 
     /** Ends the wait, because the drill is over. */
-    void end() {
+    public void end() {
         ended = effective.getCount() > 0;
         while (effective.getCount() > 0) {
             effective.countDown();
@@ -55,13 +55,13 @@ final class FirstInjection implements Consumer<JournalEntry> {
      *
      * @return false if the drill ended before that
      */
-    boolean await() throws InterruptedException {
+    public boolean await() throws InterruptedException {
         effective.await();
         return !ended;
     }
 
     /** Returns the members that have a fault so far. */
-    synchronized List<String> members() {
+    public synchronized List<String> members() {
         return List.copyOf(members);
     }
 }

@@ -1,4 +1,4 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,12 +12,12 @@ import muster.pages.runbook.PageCommand;
  * The servers that have the roles of a page for the lab. There, m1 is the etcd member in question and m2 a healthy one, p1 is the PostgreSQL
  * primary and p2 its standby.
  */
-final class LabRoles {
+public final class LabRoles {
 
     private LabRoles() {}
 
     /** Returns the roles in a healthy lab. */
-    static Map<String, String> now(Lab lab, PageCommandRunner runner) throws InterruptedException {
+    public static Map<String, String> now(Lab lab, PageCommandRunner runner) throws InterruptedException {
         boolean postgres =
                 lab.status().members().stream().map(LabStatus.MemberState::name).anyMatch("p1"::equals);
         PageCommand ask = new PageCommand(0, "", Where.PRIMARY, false, "psql -XAtc 'SELECT pg_is_in_recovery()'");
@@ -26,7 +26,7 @@ final class LabRoles {
     }
 
     /** Returns the roles after a fault has hit these members. */
-    static Map<String, String> hit(Map<String, String> before, List<String> members) {
+    public static Map<String, String> hit(Map<String, String> before, List<String> members) {
         Map<String, String> roles = new LinkedHashMap<>(before);
         List<String> etcd = List.of("m1", "m2", "m3");
         List<String> hit = etcd.stream().filter(members::contains).toList();

@@ -1,4 +1,6 @@
-package muster.cli.run;
+package muster.telemetry.metrics;
+
+import java.nio.file.StandardCopyOption;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,8 +17,6 @@ import muster.engine.json.FormatVersion;
 import muster.engine.json.Json;
 import muster.engine.run.StateLock;
 import muster.pages.markup.PageFile;
-import muster.telemetry.metrics.LiveMetrics;
-import muster.telemetry.metrics.MetricReceivers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +35,19 @@ public record LastingReceivers(
         @Nullable URI gateway) {
 
     /** Records these receivers. */
-    void remember(StateFolder state) {
+    public void remember(StateFolder state) {
         try {
             Files.createDirectories(state.metricReceivers());
-            PageFile.put(path(state), Json.write(this) + "\n");
+            Path fresh = Files.createTempFile(state.metricReceivers(), "", ".new");
+Files.writeString(fresh, Json.write(this) + "\n");
+Files.move(fresh, path(state), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Deletes the record, unless the site has open faults. */
-    void forgetIfRecovered(StateFolder state) throws IOException {
+    public void forgetIfRecovered(StateFolder state) throws IOException {
         if (openFaults(state, site) == 0) {
             Files.deleteIfExists(path(state));
         }
@@ -68,7 +70,8 @@ public record LastingReceivers(
         }
     }
 
-    static int openFaults(StateFolder state, String site) {
+    /** Returns how many faults of a site the ledger has open. */
+    public static int openFaults(StateFolder state, String site) {
         return Math.toIntExact(Ledger.openIn(state.ledger()).stream()
                 .filter(intent -> intent.site().equals(site))
                 .count());

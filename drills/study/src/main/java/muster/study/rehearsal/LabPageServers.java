@@ -1,4 +1,4 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
 
 import java.util.List;
 import java.util.Map;

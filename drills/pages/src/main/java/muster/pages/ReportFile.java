@@ -1,4 +1,6 @@
-package muster.cli.run;
+package muster.pages;
+
+import muster.pages.error.PageError;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +45,7 @@ public final class ReportFile {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {
             throw new UserException(
-                    CliError.REPORT_UNREADABLE.with(run.report("json"), e.getMessage()),
+                    PageError.REPORT_UNREADABLE.with(run.report("json"), e.getMessage()),
                     Suggestion.of("muster report %s", run.path()),
                     e);
         }

@@ -1,4 +1,4 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,14 +18,14 @@ import muster.pages.runbook.PageCommand;
 public record RehearsedCommand(PageCommand command, Shell.Result result, Duration took) {
 
     /** Runs a command, on the servers that have the page's roles. */
-    static RehearsedCommand run(PageCommand command, PageShell shell) throws InterruptedException {
+    public static RehearsedCommand run(PageCommand command, PageShell shell) throws InterruptedException {
         long began = System.nanoTime();
         Shell.Result result = shell.run(command);
         return new RehearsedCommand(command, result, Duration.ofNanos(System.nanoTime() - began));
     }
 
     /** Runs several commands at the same time, because the outputs belong to one moment. Returns them in the same order. */
-    static List<RehearsedCommand> runAll(List<PageCommand> commands, PageShell shell) throws InterruptedException {
+    public static List<RehearsedCommand> runAll(List<PageCommand> commands, PageShell shell) throws InterruptedException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<RehearsedCommand>> all = new ArrayList<>();
             for (PageCommand command : commands) {

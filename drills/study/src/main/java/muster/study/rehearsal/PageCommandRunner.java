@@ -1,4 +1,6 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
+
+import muster.engine.evidence.StateFolder;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,18 +31,18 @@ public final class PageCommandRunner {
 
     private static final int KILLED = 124;
 
-    private final CliContext context;
+    private final StateFolder state;
     private final Lab lab;
     private final String setup;
     private final boolean postgres;
 
     /**
-     * @param context the state folder, terminal, environment and arguments
+     * @param state the state folder, for the page's calls of Muster
      * @param lab the lab
      * @param page all commands of the page, of which those that set variables precede every other one
      */
-    public PageCommandRunner(CliContext context, Lab lab, List<PageCommand> page) {
-        this.context = context;
+    public PageCommandRunner(StateFolder state, Lab lab, List<PageCommand> page) {
+        this.state = state;
         this.lab = lab;
         this.setup = PageCommand.setup(page);
         this.postgres = page.stream()
@@ -58,7 +60,7 @@ public final class PageCommandRunner {
         Map<String, String> servers = servers(command, roles);
         ShellCommand script = ShellCommand.of(
                 "env",
-                "MUSTER_STATE_HOME=" + context.state().path(),
+                "MUSTER_STATE_HOME=" + state.path(),
                 "sh",
                 "-c",
                 rename(setup + command.text(), servers));
@@ -78,12 +80,12 @@ public final class PageCommandRunner {
     }
 
     /** Returns the command with the servers that have the page's roles. */
-    String text(PageCommand command, Map<String, String> roles) {
+    public String text(PageCommand command, Map<String, String> roles) {
         return rename(command.text(), servers(command, roles));
     }
 
     /** Returns the variables of the page, without its functions, with the servers that have the page's roles. */
-    List<String> variables(Map<String, String> roles) {
+    public List<String> variables(Map<String, String> roles) {
         return rename(setup, roles)
                 .lines()
                 .filter(line -> line.startsWith("export ") && line.contains("="))

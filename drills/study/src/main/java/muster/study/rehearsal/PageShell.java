@@ -1,10 +1,10 @@
-package muster.cli.rehearsal;
+package muster.study.rehearsal;
 
 import muster.engine.cluster.Shell;
 import muster.pages.runbook.PageCommand;
 
 /** Runs the commands of a page, each on the servers that the page names. Thread-safe. */
-interface PageShell {
+public interface PageShell {
 
     /**
      * Runs a command and waits for its end.
