@@ -146,6 +146,11 @@ final class HostsTest {
         remember("\"allowance\": {\"nodes\": [], \"faults\": []}, ");
         assertThat(flat(muster("run", "k3s-server-kill", "--site", "old")))
                 .contains("k3s-server-kill needs a K3s cluster; old consists of plain hosts");
+        Path declared = Files.writeString(
+                folder.resolve("mine.yaml"),
+                Files.readString(Path.of("../drills/catalog/etcd-leader-kill.yaml")) + "needs: k3s\n");
+        assertThat(flat(muster("run", declared.toString(), "--site", "old")))
+                .contains("mine needs a K3s cluster", "muster drills --site old");
         Typed postgres = muster("run", "postgres-failover", "--site", "old");
         assertThat(postgres.exit()).isEqualTo(3);
         assertThat(flat(postgres)).contains("needs exactly 2 PostgreSQL servers, not 1", "muster drills --site old");

@@ -13,7 +13,6 @@ import java.util.Set;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
-import muster.study.rehearsal.PageCommandRunner;
 import muster.cli.screen.Style;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
@@ -25,6 +24,7 @@ import muster.pages.runbook.PageCommand;
 import muster.pages.runbook.RunbookFile;
 import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
+import muster.study.rehearsal.PageCommandRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +54,7 @@ class RunbookLabTest {
                 Drill drill = sourced.drill();
                 if (SiteKind.of(drill).contains(SiteKind.lab)) {
                     List<PageCommand> page = PageCommand.of(RunbookFile.of(drill, SiteKind.lab, RunbookRecording.NONE));
-                    PageCommandRunner runner = new PageCommandRunner(context, lab, page);
+                    PageCommandRunner runner = new PageCommandRunner(context.state(), lab, page);
                     for (PageCommand command : page) {
                         if (!command.changes() && !command.isSetup() && tried.add(command.text())) {
                             Shell.Result result = runner.run(command, Map.of());

@@ -143,12 +143,12 @@ public final class AlertsCommand extends MusterCommand {
                     .forEach(this::notice);
         }
         // Most rules of a cluster are about other jobs, which no option helps.
-        Pattern otherJob = Pattern.compile("^" + Pattern.quote(AlertFinding.NotEvaluated.NO_DATA)
-                + ".*[{,]job=~?\"(?![.*]*%1$s[.*]*\")[^\"]*%1$s".formatted(Pattern.quote(store)));
+        Pattern otherJob =
+                Pattern.compile("[{,]job=~?\"(?![.*]*%1$s[.*]*\")[^\"]*%1$s".formatted(Pattern.quote(store)));
         if (job == null
                 && findings.stream()
                         .anyMatch(finding -> finding.outcome() instanceof AlertFinding.NotEvaluated none
-                                && otherJob.matcher(none.why()).find())) {
+                                && none.without().stream().anyMatch(otherJob.asPredicate()))) {
             notice("The run's job is \"%s\". If yours has another name, add --job NAME.".formatted(store));
         }
     }

@@ -3,7 +3,6 @@ package muster.cli.command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import muster.telemetry.metrics.LastingReceivers;
 import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
@@ -13,6 +12,7 @@ import muster.sites.cleanup.WorkloadCleanup;
 import muster.sites.lab.EphemeralLab;
 import muster.sites.recovery.OpenReconciliation;
 import muster.sites.recovery.OpenRecovery;
+import muster.telemetry.metrics.LastingReceivers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,5 @@
 package muster.cli.command;
 
-import muster.cli.run.RunFiles;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -12,15 +10,10 @@ import muster.cli.context.CliError;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.rehearsal.AttendedRehearsal;
 import muster.cli.rehearsal.GuidedRehearsal;
-import muster.study.rehearsal.LabPageServers;
-import muster.study.rehearsal.PageCommandRunner;
-import muster.study.rehearsal.PageRecorder;
-import muster.study.rehearsal.RehearsedCommand;
-import muster.study.rehearsal.RehearsedPage;
 import muster.cli.rehearsal.RunbookPages;
-import muster.study.rehearsal.SitePageServers;
 import muster.cli.rehearsal.UnattendedRehearsal;
 import muster.cli.run.BlastRadiusConfirmation;
+import muster.cli.run.RunFiles;
 import muster.cli.run.SiteSession;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
@@ -36,6 +29,12 @@ import muster.pages.runbook.RunbookFolder;
 import muster.pages.runbook.RunbookRecording;
 import muster.pages.runbook.SiteKind;
 import muster.sites.OpenCluster;
+import muster.study.rehearsal.LabPageServers;
+import muster.study.rehearsal.PageCommandRunner;
+import muster.study.rehearsal.PageRecorder;
+import muster.study.rehearsal.RehearsedCommand;
+import muster.study.rehearsal.RehearsedPage;
+import muster.study.rehearsal.SitePageServers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -177,7 +176,11 @@ public final class RehearseCommand extends MusterCommand {
     private Path store(Drill drill, SiteKind kind, RehearsedPage result) {
         RunbookFolder folder = RunbookCommand.installed(context());
         try {
-            RunbookRecording recording = PageRecorder.of(state(), kind, result, RunFiles.report(context(), result.run(), result.run().evidence()));
+            RunbookRecording recording = PageRecorder.of(
+                    state(),
+                    kind,
+                    result,
+                    RunFiles.report(context(), result.run(), result.run().evidence()));
             return folder.record(
                     drill.name(),
                     kind.measures(drill)

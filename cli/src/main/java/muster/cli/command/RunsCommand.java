@@ -7,7 +7,6 @@ import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
-import muster.pages.ReportFile;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
@@ -16,6 +15,7 @@ import muster.engine.error.UserException;
 import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
+import muster.pages.ReportFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

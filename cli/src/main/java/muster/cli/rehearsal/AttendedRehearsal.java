@@ -1,13 +1,5 @@
 package muster.cli.rehearsal;
 
-import muster.study.rehearsal.SitePageServers;
-
-import muster.study.rehearsal.RehearsedPage;
-
-import muster.study.rehearsal.RehearsedCommand;
-
-import muster.study.rehearsal.PageShell;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +14,10 @@ import muster.engine.drill.Step;
 import muster.engine.error.UserException;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
+import muster.study.rehearsal.PageShell;
+import muster.study.rehearsal.RehearsedCommand;
+import muster.study.rehearsal.RehearsedPage;
+import muster.study.rehearsal.SitePageServers;
 
 /**
  * Measures a failure that a person causes and repairs, and runs the commands of its page that only read. It is for failures that Muster cannot

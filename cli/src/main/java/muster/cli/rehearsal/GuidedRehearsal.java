@@ -1,13 +1,5 @@
 package muster.cli.rehearsal;
 
-import muster.study.rehearsal.RehearsedCommand;
-
-import muster.study.rehearsal.PageCommandRunner;
-
-import muster.study.rehearsal.LabRoles;
-
-import muster.study.rehearsal.FirstInjection;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +23,10 @@ import muster.lab.Lab;
 import muster.pages.runbook.PageStep;
 import muster.sites.cleanup.FaultRecoveryRunner;
 import muster.study.exam.ExamView;
+import muster.study.rehearsal.FirstInjection;
+import muster.study.rehearsal.LabRoles;
+import muster.study.rehearsal.PageCommandRunner;
+import muster.study.rehearsal.RehearsedCommand;
 
 /** Leads a person through the page of a drill while its fault is active in the lab. The lab recovers afterwards in any case. */
 public final class GuidedRehearsal {

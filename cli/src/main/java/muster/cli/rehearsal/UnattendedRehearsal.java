@@ -1,15 +1,5 @@
 package muster.cli.rehearsal;
 
-import muster.study.rehearsal.RehearsedPage;
-
-import muster.study.rehearsal.RehearsedCommand;
-
-import muster.study.rehearsal.PageShell;
-
-import muster.study.rehearsal.PageServers;
-
-import muster.study.rehearsal.FirstInjection;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +15,11 @@ import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
+import muster.study.rehearsal.FirstInjection;
+import muster.study.rehearsal.PageServers;
+import muster.study.rehearsal.PageShell;
+import muster.study.rehearsal.RehearsedCommand;
+import muster.study.rehearsal.RehearsedPage;
 
 /** Runs a drill, and the commands of its page that only read: those before "Verify" during the fault, the others after the recovery. */
 public final class UnattendedRehearsal {

@@ -1,7 +1,5 @@
 package muster.cli.run;
 
-import muster.pages.ReportFile;
-
 import java.util.List;
 import java.util.stream.IntStream;
 import muster.catalog.SourcedDrill;
@@ -9,6 +7,7 @@ import muster.cli.context.CliContext;
 import muster.engine.report.Figure;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.RunFigures;
+import muster.pages.ReportFile;
 import muster.sites.SiteDrills;
 import muster.study.comparison.NeededRun;
 

@@ -1,7 +1,5 @@
 package muster.cli.run;
 
-import muster.telemetry.metrics.LastingReceivers;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -18,6 +16,7 @@ import muster.engine.run.RunRequest;
 import muster.engine.run.monitor.LiveStats;
 import muster.lab.PublishedPort;
 import muster.telemetry.annotations.GrafanaAnnotations;
+import muster.telemetry.metrics.LastingReceivers;
 import muster.telemetry.metrics.LiveMetrics;
 import muster.telemetry.metrics.MetricReceivers;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package muster.cli.screen;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import muster.engine.check.Quantities;
 import muster.engine.member.Timers;
@@ -14,7 +15,7 @@ final class EtcdSection {
 
     /** @param wide true to show the members' ids and addresses instead of their progress */
     static StatusSection of(ClusterStatus status, boolean wide) {
-        String summary = status.summary().replace("no quorum: ", "NO QUORUM: ");
+        String summary = status.quorumLost() ? withLoudHeadline(status.summary()) : status.summary();
         StatusSection section = new StatusSection(name(status), summary, status.exit());
         status.findings().stream()
                 .filter(ClusterStatus.Finding::harmful)
@@ -34,6 +35,12 @@ final class EtcdSection {
                 .forEach(finding -> section.detail("note", finding.message()));
         section.notExamined(status.notExamined());
         return section;
+    }
+
+    /** Capitalizes what stands before the colon, if there is one. */
+    private static String withLoudHeadline(String summary) {
+        int end = summary.indexOf(':') + 1;
+        return summary.substring(0, end).toUpperCase(Locale.ROOT) + summary.substring(end);
     }
 
     private static String name(ClusterStatus status) {

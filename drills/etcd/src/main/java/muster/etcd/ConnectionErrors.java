@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a member did not report its status, and what to change. */
 final class ConnectionErrors {
 
-    static final String UNKNOWN_HOST = "unknown host: ";
-    static final String REFUSED = "Connection refused";
+    /** The text of the C library for ECONNREFUSED. Java has one exception for that and for a time-out. */
+    private static final String REFUSED = "Connection refused";
 
     private static final String PLAIN_TEXT =
             "ends the TLS handshake; if it speaks plain text, use http:// in its address";
@@ -35,10 +35,24 @@ final class ConnectionErrors {
      *
      * @param deadline the deadline of the request
      */
-    StatusSample.Response response(Throwable error, Duration deadline) {
+    StatusReply.Failed failure(Throwable error, Duration deadline) {
+        return new StatusReply.Failed(response(error, deadline), cause(error));
+    }
+
+    private static StatusReply.Cause cause(Throwable error) {
+        if (EtcdOutcomes.find(UnknownHostException.class, error) != null) {
+            return StatusReply.Cause.UNKNOWN_HOST;
+        }
+        ConnectException failed = EtcdOutcomes.find(ConnectException.class, error);
+        return failed != null && String.valueOf(failed.getMessage()).contains(REFUSED)
+                ? StatusReply.Cause.PORT_CLOSED
+                : StatusReply.Cause.OTHER;
+    }
+
+    private StatusSample.Response response(Throwable error, Duration deadline) {
         UnknownHostException unknown = EtcdOutcomes.find(UnknownHostException.class, error);
         if (unknown != null) {
-            return new StatusSample.ConnectionRefused(UNKNOWN_HOST + EtcdOutcomes.describe(unknown));
+            return new StatusSample.ConnectionRefused("unknown host: " + EtcdOutcomes.describe(unknown));
         }
         ConnectException refused = EtcdOutcomes.find(ConnectException.class, error);
         if (refused != null) {

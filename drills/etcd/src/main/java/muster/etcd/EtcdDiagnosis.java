@@ -56,7 +56,7 @@ final class EtcdDiagnosis {
         } else if (answer == null && !member.votes()) {
             learner(member, "");
         } else if (answer != null && !member.answers() && answer.reply() instanceof StatusReply.Failed failed) {
-            down(member, failed.why());
+            down(member, failed);
         }
     }
 
@@ -96,13 +96,12 @@ final class EtcdDiagnosis {
         }
     }
 
-    private void down(MemberView member, StatusSample.Response failure) {
-        String why = EtcdStatusText.why(failure);
-        String seen = "%s: %s".formatted(member.name(), why);
-        if (failure instanceof StatusSample.InvalidResponse) {
+    private void down(MemberView member, StatusReply.Failed failure) {
+        String seen = "%s: %s".formatted(member.name(), EtcdStatusText.why(failure.why()));
+        if (failure.why() instanceof StatusSample.InvalidResponse) {
             // The text names what to change.
             add(EtcdFinding.Kind.MEMBER_DOWN, seen, null);
-        } else if (why.startsWith(ConnectionErrors.UNKNOWN_HOST)) {
+        } else if (failure.cause() == StatusReply.Cause.UNKNOWN_HOST) {
             add(EtcdFinding.Kind.MEMBER_DOWN, seen, Advice.of(Suggestion.of("correct the name of the host")));
         } else if (probed.of(member).accepts()) {
             boolean expired = CertificateExpiry.of(probed.of(member).peerChain(), Instant.now())
@@ -120,7 +119,7 @@ final class EtcdDiagnosis {
                     EtcdFinding.Kind.MEMBER_DOWN,
                     seen + ", but its peers are connected to it: it listens elsewhere, or a firewall is in the way",
                     Advice.of(steps.log(member)));
-        } else if (why.contains(ConnectionErrors.REFUSED)) {
+        } else if (failure.cause() == StatusReply.Cause.PORT_CLOSED) {
             add(EtcdFinding.Kind.MEMBER_DOWN, seen, Advice.of(steps.start(member)));
         } else {
             add(
@@ -327,7 +326,8 @@ final class EtcdDiagnosis {
                 .filter(voter -> !voter.answers() && !voter.unasked() && !voter.foreign())
                 .filter(voter -> !probed.of(voter).accepts() && !probed.connected(voter))
                 .filter(voter -> voter.answer() == null
-                        || !(voter.answer().reply() instanceof StatusReply.Failed(StatusSample.InvalidResponse _)))
+                        || !(voter.answer().reply()
+                                instanceof StatusReply.Failed(StatusSample.InvalidResponse _, var _)))
                 .toList();
         Optional<MemberView> survivor = answering.stream()
                 .filter(voter -> voter.status() != null)

@@ -24,13 +24,12 @@ record MemberAnswer(Member asked, StatusReply reply, MemberList list, Outcome re
 
     /** Returns the answer of a member that reported no status. */
     static MemberAnswer failed(Member asked, StatusSample.Response why, long tookNanos) {
+        return failed(asked, new StatusReply.Failed(why, StatusReply.Cause.OTHER), tookNanos);
+    }
+
+    static MemberAnswer failed(Member asked, StatusReply.Failed failure, long tookNanos) {
         return new MemberAnswer(
-                asked,
-                new StatusReply.Failed(why),
-                MemberList.UNANSWERED,
-                new Outcome.Unknown("not sent"),
-                tookNanos,
-                false);
+                asked, failure, MemberList.UNANSWERED, new Outcome.Unknown("not sent"), tookNanos, false);
     }
 
     /** Returns the status; null if there is none. */

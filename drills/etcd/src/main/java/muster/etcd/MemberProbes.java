@@ -100,7 +100,7 @@ final class MemberProbes {
     private ProbedMembers.Probe probe(MemberView member, boolean peers, Duration deadline) throws InterruptedException {
         MemberAnswer answer = Objects.requireNonNull(member.answer());
         EtcdAddress client = EtcdAddress.of(answer.asked().client());
-        boolean silent = answer.reply() instanceof StatusReply.Failed(StatusSample.TimedOut _);
+        boolean silent = answer.reply() instanceof StatusReply.Failed(StatusSample.TimedOut _, var _);
         boolean accepts = member.answers() || (silent && accepts(client, deadline));
         return new ProbedMembers.Probe(
                 new MemberMetrics(metrics(member, deadline), Map.of()),

@@ -190,7 +190,7 @@ final class MemberQuery implements AutoCloseable {
                 MaintenanceGrpc.getStatusMethod(),
                 StatusRequest.getDefaultInstance(),
                 answer -> new StatusReply.Reported(reported(answer)),
-                error -> new StatusReply.Failed(errors.response(error, deadline)));
+                error -> errors.failure(error, deadline));
     }
 
     /**

@@ -125,7 +125,7 @@ final class MemberSurvey {
         return switch (reply) {
             case StatusReply.Failed failed
             when MemberAnswer.denies(failed.why()) -> queryDetails(member, failed, took, deadline);
-            case StatusReply.Failed failed -> MemberAnswer.failed(member, failed.why(), took);
+            case StatusReply.Failed failed -> MemberAnswer.failed(member, failed, took);
             case StatusReply.Reported(EtcdMemberStatus reported)
             when reported.kine() -> MemberAnswer.failed(member, EtcdMemberStatus.KINE, took);
             case StatusReply.Reported reported -> queryDetails(member, reported, took, deadline);

@@ -81,8 +81,8 @@ record RaftView(
             }
             EtcdMemberStatus status = voter.status();
             boolean refused = voter.answer() != null
-                    && voter.answer().reply() instanceof StatusReply.Failed(StatusSample.ConnectionRefused closed)
-                    && !closed.why().startsWith(ConnectionErrors.UNKNOWN_HOST);
+                    && voter.answer().reply() instanceof StatusReply.Failed(StatusSample.ConnectionRefused _, var cause)
+                    && cause != StatusReply.Cause.UNKNOWN_HOST;
             if (!voter.started() || refused || voter.foreign() || (status != null && status.leader() == 0)) {
                 absent.add(voter);
             }

@@ -9,5 +9,12 @@ sealed interface StatusReply {
     record Reported(EtcdMemberStatus status) implements StatusReply {}
 
     /** There is no status; {@code why} is never a {@link StatusSample.MemberState}. */
-    record Failed(StatusSample.Response why) implements StatusReply {}
+    record Failed(StatusSample.Response why, Cause cause) implements StatusReply {}
+
+    /** What the failure of a request proves about its address. */
+    enum Cause {
+        UNKNOWN_HOST,
+        PORT_CLOSED,
+        OTHER
+    }
 }

@@ -1,12 +1,9 @@
 package muster.pages;
 
-import muster.pages.error.PageError;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
-import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.evidence.RunFolder;
@@ -14,6 +11,7 @@ import muster.engine.evidence.StateFolder;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
+import muster.pages.error.PageError;
 
 /** Reads a run's {@code report.json}. */
 public final class ReportFile {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
 import muster.engine.command.Suggestion;
@@ -55,14 +56,13 @@ public final class HostCluster implements RegisteredSite {
 
     @Override
     public OpenCluster open(Drill drill, FaultPolicy policy) throws InterruptedException {
-        return switch (drill.kind()) {
-            case ETCD -> etcd(policy);
-            case POSTGRES -> postgres(drill, policy);
-            default ->
-                throw new UserException(
-                        SiteError.DRILL_NOT_FOR_HOSTS.with(drill.name(), entry.name()),
-                        "choose another drill: muster drills");
-        };
+        if (drill.needs() == StoreKind.Needs.K3S
+                || !Set.of(StoreKind.ETCD, StoreKind.POSTGRES).contains(drill.kind())) {
+            throw new UserException(
+                    SiteError.DRILL_NOT_FOR_HOSTS.with(drill.name(), entry.name()),
+                    Suggestion.of("muster drills --site %s", entry.name()));
+        }
+        return drill.kind() == StoreKind.ETCD ? etcd(policy) : postgres(drill, policy);
     }
 
     @Override

@@ -98,6 +98,11 @@ public interface OperatorCommands {
      */
     Suggestion restart(Member server, String folder, String programs);
 
+    /** Advises a step that ends with {@link #restart}, which keeps the server's data unless the site says otherwise. */
+    default Advice restarting(Member server, Suggestion step) {
+        return Advice.of(step);
+    }
+
     /**
      * Returns the command that shows why a running server cannot stream.
      *

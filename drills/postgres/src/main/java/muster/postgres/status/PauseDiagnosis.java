@@ -75,20 +75,22 @@ record PauseDiagnosis(ClusterView cluster, OperatorCommands commands, FindingLis
                 .collect(Collectors.joining("; "));
         Optional<String> argument =
                 facts.limits().fixed().stream().filter(tooLow::containsKey).findFirst();
-        Suggestion step;
+        Advice step;
         if (commands.managerOverview().isPresent()) {
             // Patroni restarts such a standby by itself, with the values that it needs.
-            step = commands.managerOverview().get();
+            step = Advice.of(commands.managerOverview().get());
         } else if (argument.isPresent()) {
-            step = Suggestion.of(
-                    "raise %s among the arguments that start %s, and restart it", argument.get(), standby.name());
+            step = Advice.of(Suggestion.of(
+                    "raise %s among the arguments that start %s, and restart it", argument.get(), standby.name()));
         } else {
-            step = thenRestart(
-                    standby,
-                    tooLow.entrySet().stream()
-                            .map(each ->
-                                    AdminSql.set(each.getKey(), each.getValue().toString()))
-                            .toArray(String[]::new));
+            step = commands.restarting(
+                    standby.server(),
+                    thenRestart(
+                            standby,
+                            tooLow.entrySet().stream()
+                                    .map(each -> AdminSql.set(
+                                            each.getKey(), each.getValue().toString()))
+                                    .toArray(String[]::new)));
         }
         findings.add(
                 PostgresFinding.Kind.REPLAY_PAUSED,

@@ -18,6 +18,7 @@ import muster.postgres.status.Rejoin;
  * @param group the cluster
  */
 record PodCommands(String site, PostgresGroup group) implements OperatorCommands {
+    private static final String COST_OF_DELETION = "its sessions end, and data that is on no persistent volume is lost";
 
     @Override
     public Suggestion sql(Member server, String role, List<String> statements) {
@@ -59,9 +60,7 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
                 : Advice.afterCheck(
                         log(server, ""),
                         "the server hangs, and is not starting or recovering",
-                        new DestructiveStep(
-                                restart(server, "", ""),
-                                "its sessions end, and data that is on no persistent volume is lost"));
+                        new DestructiveStep(restart(server, "", ""), COST_OF_DELETION));
     }
 
     private Suggestion rejoinOwn(Member server) {
@@ -78,6 +77,14 @@ record PodCommands(String site, PostgresGroup group) implements OperatorCommands
     @Override
     public Suggestion restart(Member server, String folder, String programs) {
         return Suggestion.of("kubectl delete pod -n %s %s", group.namespace(), server.name());
+    }
+
+    @Override
+    public Advice restarting(Member server, Suggestion step) {
+        return Advice.afterCheck(
+                Suggestion.of("kubectl describe pod -n %s %s", group.namespace(), server.name()),
+                "the pod has a controller, and its data directory is on a persistent volume",
+                new DestructiveStep(step, COST_OF_DELETION));
     }
 
     @Override

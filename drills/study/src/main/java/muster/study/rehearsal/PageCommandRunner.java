@@ -1,16 +1,14 @@
 package muster.study.rehearsal;
 
-import muster.engine.evidence.StateFolder;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import muster.cli.context.CliContext;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
+import muster.engine.evidence.StateFolder;
 import muster.lab.Lab;
 import muster.lab.LabProcess;
 import muster.pages.runbook.PageCommand;
@@ -59,11 +57,7 @@ public final class PageCommandRunner {
     public Shell.Result run(PageCommand command, Map<String, String> roles) throws InterruptedException {
         Map<String, String> servers = servers(command, roles);
         ShellCommand script = ShellCommand.of(
-                "env",
-                "MUSTER_STATE_HOME=" + state.path(),
-                "sh",
-                "-c",
-                rename(setup + command.text(), servers));
+                "env", "MUSTER_STATE_HOME=" + state.path(), "sh", "-c", rename(setup + command.text(), servers));
         List<Shell.Result> results = new ArrayList<>();
         for (String node : nodes(command)) {
             results.add(run(

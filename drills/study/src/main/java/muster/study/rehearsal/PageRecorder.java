@@ -1,8 +1,5 @@
 package muster.study.rehearsal;
 
-import muster.engine.evidence.StateFolder;
-
-import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -10,12 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import muster.cli.context.CliContext;
-import muster.cli.run.RunFiles;
 import muster.engine.command.ForeignText;
-import muster.engine.evidence.Evidence;
 import muster.engine.evidence.RunFacts;
-import muster.engine.evidence.RunFolder;
+import muster.engine.evidence.StateFolder;
 import muster.engine.member.Terminology;
 import muster.engine.report.Report;
 import muster.pages.runbook.RunbookRecording;

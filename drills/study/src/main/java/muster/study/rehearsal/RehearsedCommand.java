@@ -25,7 +25,8 @@ public record RehearsedCommand(PageCommand command, Shell.Result result, Duratio
     }
 
     /** Runs several commands at the same time, because the outputs belong to one moment. Returns them in the same order. */
-    public static List<RehearsedCommand> runAll(List<PageCommand> commands, PageShell shell) throws InterruptedException {
+    public static List<RehearsedCommand> runAll(List<PageCommand> commands, PageShell shell)
+            throws InterruptedException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<RehearsedCommand>> all = new ArrayList<>();
             for (PageCommand command : commands) {

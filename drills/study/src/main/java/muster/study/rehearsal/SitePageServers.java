@@ -1,14 +1,11 @@
 package muster.study.rehearsal;
 
-import muster.study.error.StudyError;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import muster.cli.context.CliError;
 import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
@@ -19,6 +16,7 @@ import muster.engine.member.LeadershipView;
 import muster.engine.member.Member;
 import muster.pages.runbook.PageCommand;
 import muster.sites.OpenCluster;
+import muster.study.error.StudyError;
 
 /** The nodes of a site that the operator has added, for the commands of a page. They run as root. */
 public final class SitePageServers implements PageServers {

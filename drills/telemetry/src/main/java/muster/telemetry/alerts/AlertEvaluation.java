@@ -98,14 +98,16 @@ public final class AlertEvaluation {
 
     private AlertFinding.Outcome outcome(Rule rule) throws InterruptedException {
         if (rule.query() == null) {
-            return new AlertFinding.NotEvaluated("%s: %s".formatted(rule.place(), rule.problem()));
+            return new AlertFinding.NotEvaluated("%s: %s".formatted(rule.place(), rule.problem()), List.of());
         }
         try {
             List<String> missing = inputs.missing(rule.requireQuery().root());
             if (!missing.isEmpty()) {
-                return new AlertFinding.NotEvaluated(AlertFinding.NotEvaluated.NO_DATA
-                        + missing.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                        + (missing.size() > MOST_NAMED ? ", and more" : ""));
+                return new AlertFinding.NotEvaluated(
+                        "no data of "
+                                + missing.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+                                + (missing.size() > MOST_NAMED ? ", and more" : ""),
+                        missing);
             }
             RuleSampling sampling = new RuleSampling(rule, inputs, intervals);
             Optional<String> shortWindow = sampling.shortWindow();
@@ -113,7 +115,7 @@ public final class AlertEvaluation {
                     ? new AlertFinding.Undecided(shortWindow.get(), null)
                     : evaluated(rule, new RuleWindows(rule.requireQuery().root(), inputs, beforeFault), sampling);
         } catch (PrometheusApi.QueryFailed e) {
-            return new AlertFinding.NotEvaluated("%s: %s".formatted(rule.place(), e.getMessage()));
+            return new AlertFinding.NotEvaluated("%s: %s".formatted(rule.place(), e.getMessage()), List.of());
         }
     }
 

@@ -65,11 +65,13 @@ public record AlertFinding(
      * The alert could not be evaluated.
      *
      * @param why the reason, such as missing data
+     * @param without the rule's selectors for which the run has no data, if they are the reason
      */
     @JsonTypeName("not-evaluated")
-    public record NotEvaluated(String why) implements Outcome {
-        /** What {@code why} starts with if selectors without data follow. */
-        public static final String NO_DATA = "no data of ";
+    public record NotEvaluated(String why, List<String> without) implements Outcome {
+        public NotEvaluated {
+            without = List.copyOf(without);
+        }
     }
 
     /**

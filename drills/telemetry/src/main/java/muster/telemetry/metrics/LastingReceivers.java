@@ -1,7 +1,5 @@
 package muster.telemetry.metrics;
 
-import java.nio.file.StandardCopyOption;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 import java.util.function.Consumer;
 import muster.engine.evidence.StateFolder;
@@ -16,7 +15,6 @@ import muster.engine.fault.Ledger;
 import muster.engine.json.FormatVersion;
 import muster.engine.json.Json;
 import muster.engine.run.StateLock;
-import muster.pages.markup.PageFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +37,8 @@ public record LastingReceivers(
         try {
             Files.createDirectories(state.metricReceivers());
             Path fresh = Files.createTempFile(state.metricReceivers(), "", ".new");
-Files.writeString(fresh, Json.write(this) + "\n");
-Files.move(fresh, path(state), StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(fresh, Json.write(this) + "\n");
+            Files.move(fresh, path(state), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -121,12 +121,16 @@ final class AlertEvaluationTest {
         assertThat(Stream.of("ManyElections", "PassingElection", "In1970").map(outcomes::get))
                 .containsOnly(new AlertFinding.Silent(List.of()));
         assertThat(Stream.of("OtherJobGone", "OtherJobAsZero").map(outcomes::get))
-                .containsOnly(new AlertFinding.NotEvaluated("no data of up{job=\"apiserver\"}"));
+                .containsOnly(new AlertFinding.NotEvaluated(
+                        "no data of up{job=\"apiserver\"}", List.of("up{job=\"apiserver\"}")));
         assertThat(outcomes)
                 .containsEntry("Always", new AlertFinding.FiresWithoutFault())
                 .containsEntry("HalfOfTheData", new AlertFinding.Silent(List.of("cnpg_collector_up")))
                 .containsEntry(
-                        "OtherProduct", new AlertFinding.NotEvaluated("no data of cnpg_collector_up{cluster=\"a\"}"))
+                        "OtherProduct",
+                        new AlertFinding.NotEvaluated(
+                                "no data of cnpg_collector_up{cluster=\"a\"}",
+                                List.of("cnpg_collector_up{cluster=\"a\"}")))
                 .containsEntry(
                         "FewRequests",
                         new AlertFinding.Undecided("it looks back 1 min, longer than the run", "hold 90"))
