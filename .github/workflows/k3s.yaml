@@ -1,4 +1,4 @@
-# The same acceptance tests on K3s itself: three virtual machines with K3s's own installer, and ./verify --full pointed at them.
+# The same acceptance tests on K3s itself: three virtual machines with K3s's own installer, and ./verify --k3s pointed at them.
 # Written for forks; it has not run where Muster is developed.
 name: K3s
 on:
@@ -62,6 +62,9 @@ jobs:
           timeout 300 sh -c 'until [ "$(lxc exec n1 -- k3s kubectl get nodes \
               -o jsonpath="{.items[*].status.conditions[?(@.type==\"EtcdIsVoter\")].status}")" = "True True True" ]; do sleep 5; done'
           lxc exec n1 -- k3s etcd-snapshot save
+      # Ubuntu denies an ordinary user the namespaces that a lab needs.
+      - name: Allow user namespaces
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Verify
         run: |
           sudo apt-get install -y -q systemd-container debootstrap # for a lab of K3s servers
@@ -69,7 +72,7 @@ jobs:
           sudo env JAVA_HOME="$JAVA_HOME" PATH="$PATH" \
               MUSTER_TEST_KUBECONFIG="$HOME/kubeconfig" MUSTER_TEST_CONTEXT=default \
               MUSTER_TEST_SSH_CONFIG="$HOME/.ssh/servers" MUSTER_TEST_NODE=n1 \
-              MUSTER_TEST_K3S="$HOME/k3s" ./verify --full --install
+              MUSTER_TEST_K3S="$HOME/k3s" ./verify --k3s --install
       - name: What the servers say
         if: failure()
         run: |
@@ -78,9 +81,10 @@ jobs:
               lxc exec "$node" -- journalctl -u k3s -n 200 --no-pager || true
           done
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
-        if: failure()
+        if: always()
         with:
           name: logs
           path: |
+            cli/target/k3s-result.txt
             cli/target/*.log
             **/target/surefire-reports/**/*.txt

@@ -6,6 +6,7 @@
 #
 # The cluster is the one that MUSTER_TEST_KUBECONFIG, MUSTER_TEST_CONTEXT, MUSTER_TEST_SSH_CONFIG and MUSTER_TEST_NODE name, with the manifests applied.
 # MUSTER_TEST_PATRONI and MUSTER_TEST_CNPG name a PostgreSQL cluster of that manager on it, as NAMESPACE/NAME, with PGUSER and PGPASSWORD.
+# With MUSTER_TEST_SHARE=I/N, it runs the Ith of every N drills.
 set -u
 tree=$1 kind=$2 untested=$3
 shift 3
@@ -86,7 +87,10 @@ fi
 
 if [ "$failed" = 0 ]; then
     [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/*.yaml
+    share=${MUSTER_TEST_SHARE:-1/1} turn=0
     for each; do
+        turn=$((turn % ${share#*/} + 1))
+        [ "$turn" = "${share%/*}" ] || continue
         each=$(basename "$each" .yaml)
         case $kind,$(kind_of "$each") in
             cluster,patroni) managed_drill "$each" MUSTER_TEST_PATRONI "${MUSTER_TEST_PATRONI:-}" ;;

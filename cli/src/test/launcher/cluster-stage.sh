@@ -2,7 +2,7 @@
 # started for each stage if necessary, and then taken down again.
 # shellcheck disable=SC2154 # verify shares its variables
 
-practice=${MUSTER_TEST_RIG:-$home/../shared/rig/rig}
+practice=${MUSTER_TEST_RIG:-$home/drills/kubernetes/src/test/rig/rig}
 practice_state=${RIG:-/var/tmp/muster-rig}
 cluster_started=''
 # Not empty if the environment names a cluster.
@@ -32,6 +32,7 @@ enter_cluster() {
     if [ -n "$cluster_named" ]; then
         [ -n "${MUSTER_TEST_KUBECONFIG:-}" ] && [ -n "${MUSTER_TEST_SSH_CONFIG:-}" ] ||
             no_cluster "name both MUSTER_TEST_KUBECONFIG and MUSTER_TEST_SSH_CONFIG" || return 1
+        export MUSTER_TEST_CONTEXT="${MUSTER_TEST_CONTEXT:-default}" MUSTER_TEST_NODE="${MUSTER_TEST_NODE:-n1}"
         echo "the cluster of $MUSTER_TEST_KUBECONFIG, as the environment says"
         return 0
     fi
@@ -43,7 +44,7 @@ enter_cluster() {
     elif [ -n "$form" ]; then
         no_cluster "the practice cluster is in use, and must be installed anew; stop it with '$practice down'" || return 1
     fi
-    echo "a practice cluster beside the project${form:+, installed by $form} (log: $target/cluster.log)"
+    echo "the practice cluster${form:+, installed by $form} (log: $target/cluster.log)"
     # A node that was killed while it imported an image keeps part of it. containerd then tries to continue with that part for ever, which
     # takes a whole processor.
     rm -rf "$practice_state"/n?/data/agent/containerd/io.containerd.content.v1.content/ingest/*
@@ -92,4 +93,18 @@ stage_installations() {
         require_reports "$home" "installed-$installed" installation
         leave_cluster
     done
+}
+
+# write_k3s_result: writes what a bug report needs. The message of a failure can hold anything, so only the names of failed tests are kept.
+write_k3s_result() {
+    {
+        echo "Muster at $(commit_suffix | tr -d +), $(date -u +%F), on $(uname -sm)"
+        echo "K3s $(ssh -n -F "${MUSTER_TEST_SSH_CONFIG:-none}" "${MUSTER_TEST_NODE:-n1}" k3s --version 2>/dev/null |
+            grep -o -m 1 'v1\.[0-9]*\.[0-9]*[-a-z0-9]*+k3s[0-9]*' || echo 'of an unknown version')"
+        cat "$scratch/summary"
+        [ "$failed" = 0 ] || sed -n -e 's/^\(FAILED: [^:]*\).*/\1/p' -e 's/^\(    [A-Za-z0-9_]*\).*/\1/p' "$scratch/failures"
+        sort -u "$untested" | sed 's/:.*//; s/^/not tested: /'
+        echo "$passed passed, $failed failed"
+    } >"$target/k3s-result.txt"
+    echo "to attach to a bug report: $target/k3s-result.txt"
 }

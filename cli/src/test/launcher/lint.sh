@@ -1,7 +1,7 @@
 #!/bin/sh
-# The static checks that need no build: lint.sh TREE. Prints the failed checks, then "launcher: N passed, N failed".
+# The static checks that need no build: lint.sh TREE UNTESTED. Prints the failed checks, then "launcher: N passed, N failed".
 set -u
-tree=$1
+tree=$1 untested=$2
 here=$(cd -- "${0%/*}" && pwd) || exit 1
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/muster lint.XXXXXX") || exit 1
 trap 'rm -rf "$scratch"' EXIT
@@ -26,6 +26,13 @@ done <"$scratch/scripts"
 
 run grep -v -x -F -f "$scratch/scripts" "$unchecked"
 check "$unchecked names only scripts that exist: delete the other lines" same "$(grep -c -v '^#' "$scratch/out")" 0
+
+if command -v gofmt >/dev/null; then
+    run find drills -path '*/src/test/*' -name '*.go' -exec gofmt -s -l {} +
+    check "gofmt -s accepts the Go files of the tests" all 'ended 0' '! printed .'
+else
+    untestable "the format of the rig's Go files" "Go is not installed"
+fi
 
 # Only a literal tag at the start of a line can be selected by a stage.
 stage_tags | sed 's/.*/: *@Tag("&")$/' >"$scratch/tags"

@@ -65,6 +65,7 @@ java_tests() {
     count "Maven's run of the tests in $java_name" maven "$target/verify-$java_name.log" -P built -Dmuster.reports="$java_name" -Dgroups="$java_tag" \
         -Dmaven.test.failure.ignore=true "$@" test
     count_reports "$home" "$java_name"
+    sed -n 's/^untested: //p' "$target/verify-$java_name.log" >>"$untested"
 }
 
 stage_unit() {

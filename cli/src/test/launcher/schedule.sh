@@ -1,8 +1,9 @@
-# Sourced by verify: runs the selected stages, and records the time and the numbers of each.
+# Sourced by verify: runs the selected stages, and records the time and the numbers of each. The stages of one lane run in turn, and the lanes
+# beside each other, because most stages wait for timers. A stage without a lane runs alone: the build first, the others last.
 # shellcheck disable=SC2154 # verify shares its variables
 
-# The stage that runs in the background, and its process.
-background_stage='' background_process=''
+# The stages that run in the background, each as STAGE:PID.
+running=''
 build_broken=''
 
 # minutes SINCE: prints the time since that many seconds after the epoch, as minutes:seconds.
@@ -11,65 +12,95 @@ minutes() {
     printf '%d:%02d' $((elapsed / 60)) $((elapsed % 60))
 }
 
-# may_overlap STAGE OTHER: exit 0 if the first stage may run while the second does. The build leaves a core idle for a while, and tests on servers
-# mostly wait. None of these depends on a quiet machine.
-may_overlap() {
-    case $1:$2 in
-        lint:build | unit:contracts | unit:smoke | unit:launcher) return 0 ;;
-        *) return 1 ;;
-    esac
-}
-
 run_stage() {
     echo "== $stage: $(stage_field "$stage" text)"
     stage_began=$(date +%s) passed_before=$passed failed_before=$failed
     "stage_$(echo "$stage" | tr - _)"
     printf '%-14s %6s min %5d passed %3d failed\n' "$stage" "$(minutes "$stage_began")" $((passed - passed_before)) $((failed - failed_before)) \
         >>"$scratch/summary"
+    [ "$failed" != "$failed_before" ] || echo passed >"$results/$stage"
 }
 
 # A second verify has its own counters and temporary files. It must not build, even if a source changes meanwhile.
 start_in_background() {
-    echo "== $stage starts in the background"
-    MUSTER_VERIFY_RESET='' MUSTER_VERIFY_BUILT=yes "$home/verify" --no-install "$stage" >"$scratch/background" 2>&1 &
-    background_stage=$stage background_process=$!
+    echo "== $stage starts (log: $results/$stage.log)"
+    MUSTER_VERIFY_RESET='' MUSTER_VERIFY_BUILT=yes "$home/verify" --no-install "$stage" >"$results/$stage.log" 2>&1 &
+    running="$running $stage:$!"
 }
 
-# join_background: waits for the stage in the background, prints its output, and adds its result.
-join_background() {
-    [ -n "$background_process" ] || return 0
-    wait "$background_process"
-    background_process=''
-    sed '/^== Result/,$d' "$scratch/background"
-    sed '1,/^== Result/d' "$scratch/background" >"$scratch/result"
+# add_result STAGE: prints the output of a stage that has ended in the background, and adds its result.
+add_result() {
+    sed '/^== Result/,$d' "$results/$1.log"
+    sed '1,/^== Result/d' "$results/$1.log" >"$scratch/result"
     sum=$(sed -n '$s/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$scratch/result")
     if [ -z "$sum" ]; then
-        fail 1 "the stage $background_stage ended early"
+        fail 1 "the stage $1 ended early"
         return
     fi
     passed=$((passed + ${sum% *})) failed=$((failed + ${sum#* }))
     head -n 1 "$scratch/result" >>"$scratch/summary"
-    sed '1d; /^left to /,$d' "$scratch/result" >>"$scratch/failures"
-    reports_of "$home" "$background_stage" >>"$scratch/all reports"
+    grep '^repeated: ' "$scratch/result" >>"$scratch/repeated"
+    sed -n 's/^could not be tested on this machine: //p' "$scratch/result" >>"$untested"
+    grep -e '^FAILED: ' -e '^    ' "$scratch/result" >>"$scratch/failures"
+    reports_of "$home" "$1" >>"$scratch/all reports"
+    echo "== after $(minutes "$verify_began") min: $(wc -l <"$scratch/summary") of $(echo "$stages" | wc -w) stages, $failed failed"
+}
+
+collect_ended() {
+    still=''
+    for job in $running; do
+        if kill -0 "${job#*:}" 2>/dev/null; then still="$still $job"; else add_result "${job%:*}"; fi
+    done
+    running=$still
 }
 
 leave_background() {
-    [ -z "$background_process" ] || { kill "$background_process" && wait "$background_process"; }
+    for job in $running; do kill "${job#*:}" 2>/dev/null; done
+    for job in $running; do wait "${job#*:}"; done
+}
+
+# start_ready: starts the first waiting stage of each lane that is free.
+start_ready() {
+    busy='' later=''
+    for job in $running; do busy="$busy $(stage_field "${job%:*}" lane)"; done
+    for stage in $waiting; do
+        lane=$(stage_field "$stage" lane)
+        if [ -z "$lane" ] || among "$lane" "$busy"; then
+            later="$later $stage"
+        else
+            start_in_background
+            busy="$busy $lane"
+        fi
+    done
+    waiting=$later
+}
+
+print_plan() {
+    echo "== Plan: the lanes run beside each other"
+    for stage in $stages; do echo "$stage $(stage_field "$stage" lane)"; done |
+        awk '{ lane = $2 ? $2 : "alone"; names[lane] = names[lane] " " $1 } END { for (lane in names) printf "  %-8s%s\n", lane, names[lane] }' | sort
 }
 
 run_stages() {
-    # shellcheck disable=SC2086 # the names are to be split
-    set -- $stages
-    for stage; do
-        shift
-        may_overlap "$background_stage" "$stage" || join_background
-        if [ -n "$build_broken" ]; then
-            count "the stage $stage, which needs a build" false
-        elif may_overlap "$stage" "${1:-}"; then
-            start_in_background
-        else
-            run_stage
-        fi
+    mkdir -p "$results"
+    for stage in $stages; do echo open >"$results/$stage"; done
+    if [ "$stages" = " $stage" ]; then
+        run_stage
+        return
+    fi
+    print_plan
+    waiting=''
+    for stage in $stages; do
+        case $stage,$build_broken in
+            lint,) start_in_background ;;
+            build,) run_stage ;;
+            *,) waiting="$waiting $stage" ;;
+            *) count "the stage $stage, which needs a build" false ;;
+        esac
     done
-    join_background
+    while start_ready && [ -n "$running" ]; do
+        before=$running
+        while [ "$running" = "$before" ]; do sleep 0.5 && collect_ended; done
+    done
+    for stage in $waiting; do run_stage; done
 }

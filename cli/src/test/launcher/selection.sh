@@ -1,31 +1,33 @@
 # Sourced by verify: the list of stages, and which of them the command line selects. Stage NAME is the function stage_NAME.
 # shellcheck disable=SC2034,SC2154 # verify shares its variables
 
-# Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text.
-stage_table='lint|quick|1||shellcheck; every tag of a test has a stage
-build|quick|5||compile with Error Prone and NullAway; format
-unit|quick|7||Java tests without servers
-contracts|quick|2|contract|contracts of stores and sites on real servers
-smoke|quick|2||for each store a short drill and kill -9; Ctrl-C
-launcher|quick|1||the launcher, and verify itself
-servers|full|15|servers|Java tests on real servers
-hosts|full|6|hosts|runbooks on Debian hosts under systemd
-install|full|3||first start of a clean copy; installing packages
-package|full|10||archive, .deb and clone on a Debian without Java
-users|full|2||secrets; what other users can reach of a lab
-drills|full|14||sample drills at full length, tour, exam, practice
-dashboards|full|1|drills|every panel on the metrics of the sample drills
-commands|full|3||commands on a lab that changes
-recovery|full|8||kill -9 at every step, signals, two runs at once
-programs|full|12||each bug planted in a program of nodes is named
-cluster|cluster|20|cluster|tests on a K3s cluster
-installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup
-lab-k3s|cluster|2||a lab with one K3s server
-catalog|full|55||every shipped drill once, with shortened times'
+# Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text;
+# its lane (see schedule.sh); the programs that only it needs.
+stage_table='lint|quick|1||shellcheck; every tag of a test has a stage|java|
+build|quick|5||compile with Error Prone and NullAway; format||
+unit|quick|7||Java tests without servers|java|
+contracts|quick|2|contract|contracts of stores and sites on real servers|lab|
+smoke|quick|2||for each store a short drill and kill -9; Ctrl-C|lab|
+launcher|quick|1||the launcher, and verify itself|lab|
+servers|full|15|servers|Java tests on real servers|java|patroni
+hosts|full|6|hosts|runbooks on Debian hosts under systemd|java|systemd-nspawn debootstrap
+install|full|3||first start of a clean copy; installing packages|java|
+package|full|10||archive, .deb and clone on a Debian without Java|java|debootstrap git
+users|full|2||secrets; what other users can reach of a lab|lab|
+drills|full|14||sample drills at full length, tour, exam, practice||
+dashboards|full|1|drills|every panel on the metrics of the sample drills||
+commands|full|3||commands on a lab that changes|lab|
+recovery|full|8||kill -9 at every step, signals, two runs at once|lab|
+programs|full|12||each bug planted in a program of nodes is named|lab|
+cluster|cluster|20|cluster|tests on a K3s cluster|cluster|
+installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup|cluster|
+lab-k3s|cluster|2||a lab with one K3s server|cluster|systemd-nspawn debootstrap
+catalog|full|20||every drill for the lab once, with shortened times|lab|
+catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster|'
 
-# stage_field NAME minutes|text: prints that column of the stage.
+# stage_field NAME text|lane|needs: prints that column of the stage.
 stage_field() {
-    echo "$stage_table" | awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "minutes" ? $3 : $5 }'
+    echo "$stage_table" | awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "text" ? $5 : field == "lane" ? $6 : $7 }'
 }
 
 # stages_of RUN...: prints the names of the stages of these runs, in their order.
@@ -52,17 +54,21 @@ print_stages() {
 
 print_help() {
     cat <<END
-usage: ./verify [--full | STAGE...] [--no-cluster] [--install | --no-install]
+usage: ./verify [--full | --failed | --k3s | STAGE...] [--no-cluster]
+                [--install | --no-install]
 
   --full        Run all stages.
+  --failed      Repeat the stages that failed, or that did not end.
+  --k3s         Run the stages for a cluster on your own K3s servers, and
+                write a result without addresses or secrets.
   STAGE...      Run these stages. Builds first if a source is newer.
   --no-cluster  Leave out what needs a K3s cluster. Otherwise, a missing
                 cluster is a failure.
   --install     Install missing packages without asking.
   --no-install  Never install packages.
 
-./verify runs these stages (about that many minutes on two cores); lint and
-unit run beside the stages that follow them:
+./verify runs these stages (about that many minutes on two cores); several
+run at once, except those that measure time:
 $(print_stages quick)
 
 ./verify --full adds:
@@ -70,6 +76,7 @@ $(print_stages full cluster)
 
 MUSTER_TEST_KUBECONFIG, MUSTER_TEST_CONTEXT, MUSTER_TEST_SSH_CONFIG and
 MUSTER_TEST_NODE name a cluster of three servers that the tests may break.
+Without them, the tests start the rig in drills/kubernetes/src/test/rig.
 
 Exit codes: 0 all passed, 1 a test failed or was skipped, 3 could not start,
 64 usage.
@@ -83,13 +90,16 @@ refuse_usage() {
 
 # select_stages WORD...: sets stages, installing and with_cluster from the command line, or exits.
 select_stages() {
-    installing=ask with_cluster=yes full=no named=''
+    installing=ask with_cluster=yes group='' named=''
     all_stages=$(stages_of quick full cluster)
     for word; do
         case $word in
             --install) installing=yes ;;
             --no-install) installing=no ;;
-            --full) full=yes ;;
+            --full | --failed | --k3s)
+                [ "${group:-$word}" = "$word" ] || refuse_usage "give either $group or $word"
+                group=$word
+                ;;
             --no-cluster) with_cluster=no ;;
             -h | --help) print_help && exit 0 ;;
             *)
@@ -99,8 +109,21 @@ select_stages() {
                 ;;
         esac
     done
-    [ "$full" = no ] || [ -z "$named" ] || refuse_usage "--full runs all stages; give either --full or names"
-    [ "$full" = no ] || named=$all_stages
+    [ -z "$group" ] || [ -z "$named" ] || refuse_usage "$group chooses the stages; give either $group or names"
+    if among catalog "$named" && [ -z "${MUSTER_VERIFY_BUILT:-}" ]; then named="$named catalog-k3s"; fi
+    case $group in
+        --full) named=$all_stages ;;
+        --failed)
+            for word in $all_stages; do ! grep -qsx open "$results/$word" || named="$named $word"; done
+            [ -n "$named" ] || refuse_usage "no stage has failed"
+            ;;
+        --k3s)
+            [ -n "$cluster_named" ] || refuse_usage "--k3s needs MUSTER_TEST_KUBECONFIG and MUSTER_TEST_SSH_CONFIG"
+            for word in $(stages_of cluster); do
+                [ "$word" = lab-k3s ] && [ -z "${MUSTER_TEST_K3S:-}" ] || named="$named $word"
+            done
+            ;;
+    esac
     [ -n "$named" ] || named=$(stages_of quick)
     [ "$named" = ' lint' ] || [ -n "${MUSTER_VERIFY_BUILT:-}" ] || build_is_current || named="build $named"
     if among dashboards "$named" && ! metrics_are_current; then named="drills $named"; fi
@@ -118,6 +141,7 @@ select_stages() {
 # print_left_out: says how much this run has left to the full one.
 print_left_out() {
     [ -n "$left_out" ] || return 0
+    [ -z "${MUSTER_VERIFY_BUILT:-}" ] || return 0
     # shellcheck disable=SC2086 # the names are to be split
     set -- $left_out
     echo "left to ./verify --full: $# stages of about $(minutes_of "$@") min, with $(unrun_classes) Java test classes:$left_out" | fold -s -w 80

@@ -9,7 +9,8 @@ is_root() { [ "$(id -u)" = 0 ]; }
 # copy_tree PLACE OWNER [OPTION]: copies the sources and the build, unless PLACE exists; OPTION is one of tar's.
 copy_tree() {
     [ ! -d "$1" ] || return 0
-    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude='surefire*' --exclude=newer-servers ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
+    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude='surefire*' --exclude=newer-servers \
+        --exclude=./cli/target/dist --exclude=./cli/target/stages --exclude='./cli/target/*.log' ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
     ! is_root || chown -R "$2:$2" "$1"
 }
 
@@ -40,7 +41,7 @@ as_user() {
     add_up as_ordinary sh "$copy/cli/src/test/launcher/$user_script" "$copy" "$@"
 }
 
-stage_lint() { add_up sh "$scripts/lint.sh" "$home"; }
+stage_lint() { add_up sh "$scripts/lint.sh" "$home" "$untested"; }
 stage_smoke() { as_user smoke.sh; }
 stage_commands() { as_user commands.sh; }
 stage_recovery() { as_user promises.sh; }
@@ -148,14 +149,22 @@ stage_programs() {
     count "each planted bug is caught and named" sh "$home/cli/bench/planted-bugs.sh" 1 planted
 }
 
+catalog_share() {
+    as_ordinary env MUSTER_TEST_SHARE="$1/2" sh "$copy/cli/src/test/launcher/catalog.sh" "$copy" lab "$untested" >"$results/catalog-$1.log" 2>&1 </dev/null
+}
+
+# Drills mostly wait, so two labs share them.
 stage_catalog() {
-    as_user catalog.sh lab "$untested"
-    if [ "$with_cluster" = no ]; then
-        echo "the drills for a K3s cluster: --no-cluster" >>"$untested"
-    elif enter_cluster; then
-        # Applies the manifests, which some drills need.
-        java_tests manifests cluster -Dtest='ManifestsTest#apply_*'
-        add_up sh "$scripts/catalog.sh" "$home" cluster "$untested"
-        leave_cluster
-    fi
+    user_copy
+    # A pipeline runs both at once. Unlike jobs in the background, they still get Ctrl-C.
+    catalog_share 1 | catalog_share 2
+    for share in 1 2; do add_log "$results/catalog-$share.log"; done
+}
+
+stage_catalog_k3s() {
+    enter_cluster || return 0
+    # Applies the manifests, which some drills need.
+    java_tests manifests cluster -Dtest='ManifestsTest#apply_*'
+    add_up sh "$scripts/catalog.sh" "$home" cluster "$untested"
+    leave_cluster
 }

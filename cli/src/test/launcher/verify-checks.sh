@@ -10,7 +10,7 @@ trap 'rm -rf "$scratch"' EXIT
 trap 'exit 143' TERM INT HUP
 . "$here/checks.sh"
 . "$here/verdicts.sh"
-unset MUSTER_TEST_KUBECONFIG MUSTER_TEST_SSH_CONFIG
+unset MUSTER_TEST_KUBECONFIG MUSTER_TEST_SSH_CONFIG MUSTER_VERIFY_BUILT
 
 small="$scratch/small/muster"
 java="$small/drills/engine/src/test/java"
@@ -25,10 +25,12 @@ printf '@Tag("servers")\nfinal class ServersTest {\n    @Test\n}\n' >"$java/Serv
 cat >"$scratch/bin/mvn" <<'END'
 #!/bin/sh
 echo "$*" >>"$SMALL/../maven"
-mkdir -p "$SMALL/cli/target/classes" "$SMALL/cli/target/surefire-reports/unit"
+reports=$SMALL/cli/target/surefire-reports/$(echo "$*" | sed -n 's/.*muster.reports=\([^ ]*\).*/\1/p')
+mkdir -p "$SMALL/cli/target/classes" "$reports"
+echo "${TEST_PRINTS:-}"
 case $* in
     *' verify') touch "$SMALL/cli/target/muster.jar" "$SMALL/cli/target/classes/Checked.class" && echo BUILD ;;
-    *) [ -z "$SUITE" ] || echo "<testsuite name=\"PlainTest\" $SUITE>" >"$SMALL/cli/target/surefire-reports/unit/TEST-PlainTest.xml" ;;
+    *) [ -z "$SUITE" ] || echo "<testsuite name=\"PlainTest\" $SUITE>" >"$reports/TEST-PlainTest.xml" ;;
 esac
 if [ -n "${LEFT_LAB:-}" ] && echo "$*" | grep -q " test$"; then
     setsid sh "$LEFT_LAB" >/dev/null 2>&1 &
@@ -48,7 +50,7 @@ last_line() { same "$(tail -n 1 "$scratch/out")" "$1"; }
 
 verify --help
 check "the help lists the stages with their minutes, in 80 columns" all 'ended 0' 'printed "^  catalog  *[0-9]* min "' '! printed "^.\{81\}"'
-for words in sevrers --ful '--full unit' '--no-cluster cluster'; do
+for words in sevrers --ful '--full unit' '--no-cluster cluster' --failed --k3s '--full --failed'; do
     # shellcheck disable=SC2086 # the words are to be split
     verify $words
     check "verify $words is a usage error" all 'ended 64' 'on_stderr "next: ./verify --help"' '! built'
@@ -74,7 +76,22 @@ SUITE='time="1" tests="0" errors="0" skipped="0" failures="0">
 check "a failure in a nested class counts" all 'ended 1' 'last_line "2 passed, 1 failed"'
 SUITE='' verify unit
 check "a class without a report fails" all 'ended 1' 'printed "PlainTest left no report"' '! printed "ServersTest left"'
-for name in cluster installations lab-k3s; do
+SUITE='' TEST_PRINTS='untested: a thing: it is absent' verify unit contracts
+check "lanes go on after a failure, and the end names what a test left out" all 'ended 1' 'printed "^contracts .* 0 failed"' \
+    'printed "^could not be tested on this machine: a thing: it is absent$"' 'printed "^next: ./verify --failed$"'
+verify --failed
+check "--failed repeats only that stage" all 'ended 0' 'printed "^unit "' '! printed "^contracts .* min"'
+printf '#!/bin/sh\necho "k3s version v1.34.4+k3s1 (at 10.1.2.3)"\n' >"$scratch/bin/ssh"
+chmod +x "$scratch/bin/ssh"
+echo 'echo "launcher: 1 passed, 0 failed"' >"$small/cli/src/test/launcher/catalog.sh"
+SUITE='time="1" tests="1" errors="0" skipped="0" failures="1">
+  <testcase name="joins[10.1.2.3]">
+    <failure message="10.1.2.3 refused the token hunter2"/' MUSTER_TEST_K3S='' MUSTER_TEST_KUBECONFIG=/hunter2 MUSTER_TEST_SSH_CONFIG=/hunter2 verify --k3s
+check "--k3s shows the whole failure to its user" all 'ended 1' 'printed "refused the token"'
+run cat "$small/cli/target/k3s-result.txt"
+check "its result has the version and the failed test, and no address or secret" all 'printed "^K3s v1.34.4+k3s1$"' 'printed "^    joins$"' \
+    '! printed "10.1.2.3\|hunter2"'
+for name in cluster installations lab-k3s catalog-k3s; do
     MUSTER_TEST_K3S='' RIG=/nonexistent verify "$name"
     check "the stage $name fails without a cluster" all 'ended 1' 'printed "no K3s cluster.*--no-cluster"'
 done

@@ -43,7 +43,7 @@ class PowerCutTest {
     void powerFailure_losesWritesOnlyWithoutFsync() throws Exception {
         Optional<String> lacking = PoweredDisk.lacking(folder);
         if (lacking.isPresent()) {
-            System.err.println("undecided: untestable here: a power cut: " + lacking.get());
+            System.out.println("untested: a power cut: " + lacking.get());
             return;
         }
         Evidence careless = cut("fsync = off");
