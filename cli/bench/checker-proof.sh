@@ -8,4 +8,6 @@ home=$(cd -P -- "$(dirname -- "$0")/../.." && pwd -P)
 . "$home/cli/launcher/jdk.sh"
 . "$home/cli/bench/classes.sh"
 classes drills/checker
-"$java_home/bin/java" -XX:+UseSerialGC -Dmuster.histories="${1:-1000000}" -Dmuster.seed="${2:-1}" -cp "$class_path" muster.checker.model.RandomHistories
+for proof in model.RandomHistories verdict.RandomTransactions; do
+    "$java_home/bin/java" -XX:+UseSerialGC -Dmuster.histories="${1:-1000000}" -Dmuster.seed="${2:-1}" -cp "$class_path" "muster.checker.$proof"
+done

@@ -74,6 +74,27 @@ class CheckCommandTest {
     }
 
     @Test
+    void transactions_areJudgedAtALevelToldAndDrawn() throws Exception {
+        String skew = file("skew.txt", """
+   0 :invoke :txn [[:r "<b>" nil] [:append 1 1]]
+   1 :invoke :txn [[:r 1 nil] [:append "<b>" 1]]
+   0 :ok :txn [[:r "<b>" []] [:append 1 1]]
+   1 :ok :txn [[:r 1 []] [:append "<b>" 1]]
+   """);
+        Path page = folder.resolve("skew.html");
+        Typed typed = check(skew, "--html", page.toString());
+        assertThat(typed.exit()).isEqualTo(1);
+        assertThat(typed.out())
+                .contains("G2-item", "T1 comes before T2", "Rules out: serializable, strict-serializable.");
+        assertThat(page).content().contains("rw: missed T1 on key 1").doesNotContain("<b>");
+        JsonNode allowed = json(check(skew, "--consistency", "snapshot-isolation", "-o", "json"));
+        assertThat(allowed.path("verdict").asText()).isEqualTo("holds");
+        assertThat(allowed.at("/files/0/isolation/anomalies/0/cycle").findValuesAsText("dependency"))
+                .containsExactly("rw", "rw");
+        assertThat(check(skew, "--consistency", "eventual").exit()).isEqualTo(Exit.USAGE);
+    }
+
+    @Test
     void json_hasTheWitnessAsData() throws Exception {
         JsonNode report = json(check(file("stale.edn", STALE), "-o", "json"));
         assertThat(report.path("verdict").asText()).isEqualTo("broken");
@@ -149,16 +170,26 @@ class CheckCommandTest {
     void badInput_exitsWith64AndItsCode() throws Exception {
         String holds = file("holds.edn", HOLDS);
         Map<List<String>, String> codes = Map.of(
-                List.of(file("elle.edn", "{:type :invoke, :value [[:append 1 2]]}")), "history-transactional",
-                List.of(holds, "--model", "rw-register"), "history-transactional",
-                List.of(holds, "--model", "queue"), "unknown-choice",
-                List.of(holds, "--model", "mutex"), "history-invalid",
-                List.of(holds, "--format", "jepsen-json"), "history-invalid",
-                List.of(holds, "--format", "muster"), "history-invalid",
-                List.of(holds, "--timeout", "soon"), "invalid-duration",
-                List.of(holds, "--html", holds), "page-replaces-history",
-                List.of(folder.resolve("none").toString()), "history-not-found",
-                List.of(folder.toString()), "folder-without-history");
+                List.of(holds, "--consistency", "serializable"),
+                "history-invalid",
+                List.of(holds, "--model", "rw-register"),
+                "history-invalid",
+                List.of(holds, "--model", "stack"),
+                "unknown-choice",
+                List.of(holds, "--model", "mutex"),
+                "history-invalid",
+                List.of(holds, "--format", "jepsen-json"),
+                "history-invalid",
+                List.of(holds, "--format", "muster"),
+                "history-invalid",
+                List.of(holds, "--timeout", "soon"),
+                "invalid-duration",
+                List.of(holds, "--html", holds),
+                "page-replaces-history",
+                List.of(folder.resolve("none").toString()),
+                "history-not-found",
+                List.of(folder.toString()),
+                "folder-without-history");
         for (Map.Entry<List<String>, String> each : codes.entrySet()) {
             Typed typed = check(Stream.concat(each.getKey().stream(), Stream.of("-o", "json"))
                     .toArray(String[]::new));

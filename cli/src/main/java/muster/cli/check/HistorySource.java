@@ -67,11 +67,7 @@ public record HistorySource(String name, Path path) {
             return new ModelledHistory(taken == HistoryFormat.MUSTER ? run(parser) : parser.read(taken), options);
         } catch (HistoryException e) {
             String place = e.line() == 0 ? name : name + ":" + e.line();
-            throw UserException.usage(
-                    e.problem() == HistoryProblem.TRANSACTIONAL
-                            ? CliError.HISTORY_TRANSACTIONAL.with(place, e.getMessage())
-                            : CliError.HISTORY_INVALID.with(place, e.getMessage()),
-                    remedy(e.problem()));
+            throw UserException.usage(CliError.HISTORY_INVALID.with(place, e.getMessage()), remedy(e.problem()));
         } catch (IOException e) {
             String reason = FileErrors.of(e).map(FileErrors::reason).orElse(String.valueOf(e.getMessage()));
             throw UserException.usage(CliError.FILE_INACCESSIBLE.with(name, reason), Suggestion.of("ls -l %s", path));

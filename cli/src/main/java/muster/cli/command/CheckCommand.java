@@ -39,22 +39,26 @@ import picocli.CommandLine.Parameters;
 /** {@code muster check FILE...}. */
 @Command(
         name = "check",
-        description = "Check that a recorded history is linearizable.",
+        description = "Check a recorded history for linearizability or isolation.",
         footer = {
             "",
             "Models and their functions:",
-            "  register  read, write, cas",
-            "  kv        get, put, append, delete, cas, txn of reads and writes",
-            "  mutex     acquire, release",
-            "  set       add or broadcast, read",
-            "  counter   add, read",
-            "  bank      transfer, read",
+            "  register     read, write, cas",
+            "  kv           get, put, append, delete, cas, txn of reads and writes",
+            "  mutex        acquire, release",
+            "  set          add or broadcast, read",
+            "  counter      add, read",
+            "  bank         transfer, read",
+            "  queue        enqueue, dequeue, drain",
+            "  list-append  txn of [:append key element] and [:r key list]",
+            "  rw-register  txn of [:w key value] and [:r key value]",
             "",
             "Exit: 0 holds, 1 broken, 2 undecided, 64 bad input.",
             "A history in which no result could have shown a violation is undecided.",
             "",
             "  muster check store/latest/history.edn",
             "  muster check history.json --initial 0 --html violation.html",
+            "  muster check history.edn --consistency snapshot-isolation",
             "  muster check etcd-leader-kill"
         })
 public final class CheckCommand extends MusterCommand {
@@ -70,7 +74,7 @@ public final class CheckCommand extends MusterCommand {
     @Option(names = "--timeout", paramLabel = "DURATION", description = "Time to search each file (default: 30s).")
     private String timeout = "30s";
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with a timeline of the clients.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write a page that draws each violation.")
     private @Nullable Path html;
 
     @Mixin

@@ -44,7 +44,6 @@ public enum CliError implements ErrorTemplate {
     HISTORY_INVALID("{place}: {problem}"),
     HISTORY_NOT_FOUND("there is no file or run {name}"),
     HISTORY_TOO_LARGE("{file} does not fit into the {megabytes} MB that Java may use"),
-    HISTORY_TRANSACTIONAL("{place}: {problem}"),
     PAGE_REPLACES_HISTORY("--html: {file} is a history, and would be overwritten"),
     RUN_HISTORY_NOT_PLAIN("{file}: the history of a run must be a file as Muster wrote it, not compressed or piped"),
     UNKNOWN_CHOICE("{option}: \"{value}\" is none of {choices}"),

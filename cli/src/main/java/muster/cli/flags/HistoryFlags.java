@@ -7,6 +7,7 @@ import java.util.function.Function;
 import muster.checker.history.HistoryFormat;
 import muster.checker.model.ModelKind;
 import muster.checker.model.ModelOptions;
+import muster.checker.txn.ConsistencyLevel;
 import muster.cli.context.CliError;
 import muster.engine.error.UserException;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class HistoryFlags {
             names = "--model",
             paramLabel = "MODEL",
             completionCandidates = ModelNames.class,
-            description = "register, kv, mutex, set, counter or bank (default: as the functions show).")
+            description = "One of the models below (default: as the functions show).")
     private @Nullable String model;
 
     @Option(
@@ -49,6 +50,18 @@ public final class HistoryFlags {
     @Option(names = "--allow-negative", description = "Accept negative balances in a bank.")
     private boolean allowNegative;
 
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            completionCandidates = LevelNames.class,
+            description = "Level of transactions: ${COMPLETION-CANDIDATES} (default).")
+    private @Nullable String consistency;
+
+    @Option(
+            names = "--final-reads",
+            description = "Judge a set, counter or queue only by its end, as for an eventually consistent store.")
+    private boolean finalReads;
+
     /**
      * Returns the format; null if the file is to show it.
      *
@@ -67,10 +80,21 @@ public final class HistoryFlags {
         return new ModelOptions(
                 model == null
                         ? null
-                        : choice("--model", model.replaceFirst("^cas-", ""), ModelKind.values(), ModelKind::id),
+                        : choice(
+                                "--model",
+                                model.replaceFirst("^cas-", "").replace("long-fork", "rw-register"),
+                                ModelKind.values(),
+                                ModelKind::id),
                 initial,
                 nil == null ? null : nil == NilMeaning.any,
-                allowNegative);
+                allowNegative,
+                level(consistency),
+                finalReads);
+    }
+
+    /** Returns the level that {@code --consistency} names; null without the option. */
+    static @Nullable ConsistencyLevel level(@Nullable String word) {
+        return word == null ? null : choice("--consistency", word, ConsistencyLevel.values(), ConsistencyLevel::id);
     }
 
     private static <T> T choice(String option, String word, T[] choices, Function<T, String> id) {
@@ -80,12 +104,7 @@ public final class HistoryFlags {
             }
         }
         List<String> names = Arrays.stream(choices).map(id).toList();
-        if (word.matches("list-append|rw-register|long-fork")) {
-            throw UserException.usage(
-                    CliError.HISTORY_TRANSACTIONAL.with(
-                            option, word + " is transactional, and Muster does not check that"),
-                    "check it with Elle: https://github.com/jepsen-io/elle");
-        }
+
         throw UserException.usage(
                 CliError.UNKNOWN_CHOICE.with(option, word, String.join(", ", names)), "muster check --help");
     }
@@ -95,6 +114,16 @@ public final class HistoryFlags {
         @Override
         public Iterator<String> iterator() {
             return Arrays.stream(ModelKind.values()).map(ModelKind::id).iterator();
+        }
+    }
+
+    /** The values of {@code --consistency}. */
+    static final class LevelNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Arrays.stream(ConsistencyLevel.values())
+                    .map(ConsistencyLevel::id)
+                    .iterator();
         }
     }
 

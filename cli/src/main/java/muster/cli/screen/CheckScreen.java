@@ -2,6 +2,7 @@ package muster.cli.screen;
 
 import java.util.List;
 import muster.checker.verdict.HistoryVerdict;
+import muster.checker.verdict.IsolationResult;
 import muster.checker.verdict.ShownOperation;
 
 /** Shows the verdict on a history: what was taken, one sentence, and the operations that prove a violation. */
@@ -17,10 +18,21 @@ public final class CheckScreen {
         StringBuilder text =
                 new StringBuilder("%s: %s\n".formatted(style.strong(file), style.verdict(verdict.verdict())));
         paragraph(text, verdict.sentence());
+        IsolationResult isolation = verdict.isolation();
         if (verdict.violation() != null) {
             text.append('\n');
-            witness(verdict.witness()).forEach(line -> text.append(line).append('\n'));
+            witness(verdict.witness(), isolation != null)
+                    .forEach(line -> text.append(line).append('\n'));
             text.append('\n');
+        }
+        if (isolation != null) {
+            isolation.violation().ifPresent(anomaly -> {
+                anomaly.explanation()
+                        .forEach(sentence -> text.append(Paragraph.labelled("  -", 4, sentence))
+                                .append('\n'));
+                text.append('\n');
+            });
+            isolation.summary().forEach(sentence -> paragraph(text, sentence));
         }
         paragraph(
                 text,
@@ -31,10 +43,14 @@ public final class CheckScreen {
         return text.toString();
     }
 
-    private static List<String> witness(List<ShownOperation> operations) {
+    private static List<String> witness(List<ShownOperation> operations, boolean named) {
         TextTable table = new TextTable(false, false, false, false)
                 .row(operations.getFirst().event() == null ? "LINES" : "EVENTS", "PROCESS", "OUTCOME", "OPERATION");
-        operations.forEach(each -> table.row(each.places(), each.process(), each.outcome(), each.operation()));
+        operations.forEach(each -> table.row(
+                named ? "%s (%s)".formatted(each.places(), each.name()) : each.places(),
+                each.process(),
+                each.outcome(),
+                each.operation()));
         List<String> lines = table.lines();
         int column = lines.getFirst().indexOf("OPERATION");
         return lines.stream()

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import muster.checker.verdict.ClientTimeline;
 import muster.checker.verdict.HistoryVerdict;
+import muster.checker.verdict.IsolationResult;
 import muster.checker.verdict.ShownOperation;
 import muster.pages.markup.Template;
 import muster.pages.picture.ClientTimelinePicture;
@@ -26,6 +27,9 @@ public final class CheckPage {
             String file,
             HistoryVerdict result,
             String events,
+            List<String> levels,
+            List<AnomalySection> anomalies,
+            boolean hasTimeline,
             boolean hasWitness,
             String unit,
             List<WitnessRow> rows,
@@ -57,10 +61,14 @@ public final class CheckPage {
                 + ". A bar lasts from invocation to completion, in the order of events and not to scale."
                 + " One with an arrow may take effect at any later time, or never."
                 + (timeline.omitted() == 0 ? "" : " Not shown: %d more.".formatted(timeline.omitted()));
+        IsolationResult isolation = history.verdict().isolation();
         return new SectionValues(
                 history.file(),
                 history.verdict(),
                 history.verdict().events().describe(),
+                isolation == null ? List.of() : isolation.summary(),
+                AnomalySection.of(isolation),
+                !timeline.bars().isEmpty(),
                 !witness.isEmpty(),
                 witness.isEmpty() || witness.getFirst().event() == null ? "Lines" : "Events",
                 witness.stream()

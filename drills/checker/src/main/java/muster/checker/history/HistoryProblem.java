@@ -30,9 +30,12 @@ public enum HistoryProblem {
     NOT_SENT("call %s ends here, but no earlier line sends it", "give the whole history.jsonl, as the run wrote it"),
     OTHER_FUNCTION("process %s completes %s, but invoked %s in %s", "correct one of the two lines"),
     OTHER_ARGUMENT("the completion has %s, but its invocation in %s has %s", "correct one of the two lines"),
-    TRANSACTIONAL(
-            "this is a transactional history (%s), which Muster does not check",
-            "check it with Elle: https://github.com/jepsen-io/elle"),
+    ELEMENT_REPEATED(
+            "%s gets the element %s again, after %s", "make each element unique, so that a result shows whose it is"),
+    VALUE_REPEATED(
+            "%s gets the value %s again, which it has from %s",
+            "make each value unique on its key, or search for a linearization: --model kv"),
+    OPTION_NOT_IN_MODEL("%s does not apply to the model %s", "leave it out, or name another model with --model"),
     UNKNOWN_FUNCTION("no model has the function %s", "see the models and their functions: muster check --help"),
     SET_OR_COUNTER(
             "every read returned nil, so the adds may be those of a set or of a counter",

@@ -40,6 +40,7 @@ public final class RecordedHistory {
     private int nemesisEvents;
     private int otherLines;
     private boolean sharedLines;
+    private boolean invocations = true;
     private final BitSet finalReads = new BitSet();
     private final BitSet withoutValue = new BitSet();
 
@@ -80,6 +81,19 @@ public final class RecordedHistory {
         set(operation, RESULT, result);
         set(operation, END_LINE, line);
         set(operation, END, events++);
+    }
+
+    /** Adds a transaction of a history that has only completions, and so says nothing about real time. */
+    public void addCompleted(int process, CallStatus status, int key, int value, int line) {
+        int operation = invoke(process, CallType.MULTI_KEY, key, value, line);
+        events--;
+        complete(operation, status, value, line);
+        invocations = false;
+    }
+
+    /** False if the history has only completions. */
+    public boolean hasInvocations() {
+        return invocations;
     }
 
     /** Counts an event of the nemesis, in its place among the others. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import muster.checker.search.LongIntMap;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +133,11 @@ public final class ValueTable {
     /** The code of an element of a collection. */
     public int element(int code, int index) {
         return cells(code)[index + 1];
+    }
+
+    /** The codes of all elements of a collection; none for nil. */
+    public IntStream elements(int code) {
+        return code == NIL ? IntStream.empty() : Arrays.stream(cells(code), 1, cells(code).length);
     }
 
     /** True for a vector with this many elements. */

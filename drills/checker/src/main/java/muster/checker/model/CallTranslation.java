@@ -3,6 +3,7 @@ package muster.checker.model;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import muster.checker.history.CallStatus;
@@ -43,10 +44,12 @@ final class CallTranslation {
             }
         }
         tuples = !keyField && hasTuples();
-        model = options.model() == null ? recognize() : options.model();
+        model = options.model() == null
+                ? recognizeTransactions(options.consistency() != null).orElseGet(this::recognize)
+                : options.model();
         boolean knossos = history.format() != HistoryFormat.PORCUPINE
                 && history.format() != HistoryFormat.MUSTER
-                && (model == ModelKind.REGISTER || types.contains(CallType.MULTI_KEY));
+                && (model == ModelKind.REGISTER || (model == ModelKind.KV && types.contains(CallType.MULTI_KEY)));
         ignoreNil = options.ignoreNilReads() == null ? knossos || model == ModelKind.COUNTER : options.ignoreNilReads();
     }
 
@@ -90,7 +93,7 @@ final class CallTranslation {
             } else if (values.isVector(argument, 2)) {
                 int second = values.element(argument, 1);
                 switch (type) {
-                    case READ, ACQUIRE, RELEASE, DELETE -> keyAlone |= second == ValueTable.NIL;
+                    case READ, ACQUIRE, RELEASE, DELETE, DEQUEUE, DRAIN -> keyAlone |= second == ValueTable.NIL;
                     case COMPARE_AND_SET ->
                         keyedSwap |= values.isVector(second, 2) && !values.isVector(values.element(argument, 0), 2);
                     default -> {}
@@ -115,6 +118,31 @@ final class CallTranslation {
         return history.type(operation) == CallType.COMPARE_AND_SET && values.isVector(history.argument(operation), 3);
     }
 
+    /** Elle's steps are r, w and append. Knossos's read and write are a model of their own, unless a level is asked for. */
+    private Optional<ModelKind> recognizeTransactions(boolean levelGiven) {
+        ModelKind byReads = null;
+        for (int operation = 0; has(CallType.MULTI_KEY) && operation < history.size(); operation++) {
+            int body = history.status(operation) == CallStatus.OK
+                    ? history.result(operation)
+                    : history.argument(operation);
+            for (int i = 0; values.shape(body) == ValueTable.Shape.VECTOR && i < values.size(body); i++) {
+                int step = values.element(body, i);
+                String function = values.isVector(step, 3) ? values.name(values.element(step, 0)) : "";
+                CallType type = CallType.ofStep(function);
+                if (type == null || (!levelGiven && (function.equals("read") || function.equals("write")))) {
+                    continue;
+                }
+                if (type != CallType.READ) {
+                    return Optional.of(type == CallType.APPEND ? ModelKind.LIST_APPEND : ModelKind.RW_REGISTER);
+                }
+                boolean list = byReads == ModelKind.LIST_APPEND
+                        || values.shape(values.element(step, 2)) == ValueTable.Shape.VECTOR;
+                byReads = list ? ModelKind.LIST_APPEND : ModelKind.RW_REGISTER;
+            }
+        }
+        return Optional.ofNullable(byReads);
+    }
+
     /** The first function that only some models have decides; a later one that does not fit is then reported with its line. */
     private ModelKind recognize() {
         ValueTable.Shape read = null;
@@ -131,6 +159,7 @@ final class CallTranslation {
         return switch (telling) {
             case ACQUIRE, RELEASE -> ModelKind.MUTEX;
             case TRANSFER -> ModelKind.BANK;
+            case ENQUEUE, DEQUEUE, DRAIN -> ModelKind.QUEUE;
             case ADD -> {
                 if (read == null) {
                     requireNoCounter();
@@ -186,7 +215,7 @@ final class CallTranslation {
         if (values.isVector(result, isFlatSwap(operation) ? 3 : 2) && values.element(result, 0) == key(operation)) {
             return withoutKey(result);
         }
-        if (history.type(operation) == CallType.READ) {
+        if (history.type(operation).returnsValue()) {
             throw wrong(operation, true, "[%s value]".formatted(values.text(key(operation))), result);
         }
         return ValueTable.NIL;
@@ -231,7 +260,9 @@ final class CallTranslation {
         boolean ok = history.status(operation) == CallStatus.OK;
         int argument = argument(operation);
         return switch (history.type(operation)) {
-            case READ -> ok ? read(operation, result(operation)) : ValueTable.NIL;
+            case ENQUEUE -> require(argument != ValueTable.NIL, operation, false, "an element", argument);
+            case DEQUEUE -> result(operation);
+            case READ, DRAIN -> ok ? read(operation, result(operation)) : ValueTable.NIL;
             case DELETE, ACQUIRE, RELEASE -> ValueTable.NIL;
             // Some clients choose the value only while they write it.
             case WRITE -> argument == ValueTable.NIL ? result(operation) : argument;
@@ -248,7 +279,7 @@ final class CallTranslation {
         if (value == ValueTable.NIL || model == ModelKind.REGISTER || model == ModelKind.KV) {
             return value;
         }
-        if (model == ModelKind.SET) {
+        if (model == ModelKind.SET || model == ModelKind.QUEUE) {
             boolean collection = shape == ValueTable.Shape.VECTOR || shape == ValueTable.Shape.SET;
             return require(collection, operation, true, "a collection", value);
         }
@@ -304,13 +335,16 @@ final class CallTranslation {
     }
 
     private int accesses(int operation, boolean completion, int value) {
+        if (model.transactional()) {
+            return value;
+        }
         boolean valid = values.shape(value) == ValueTable.Shape.VECTOR;
         for (int i = 0; valid && i < values.size(value); i++) {
             int access = values.element(value, i);
             valid = values.isVector(access, 3)
-                    && values.name(values.element(access, 0)).matches("read|write");
+                    && values.name(values.element(access, 0)).matches("r|read|w|write");
             if (valid && completion && ignoreNil && values.element(access, 2) == ValueTable.NIL) {
-                ignoredReads += values.name(values.element(access, 0)).equals("read") ? 1 : 0;
+                ignoredReads += values.name(values.element(access, 0)).startsWith("r") ? 1 : 0;
             }
         }
         return require(valid, operation, completion, "a vector of [:read key value] and [:write key value]", value);

@@ -55,7 +55,7 @@ final class CounterModel implements Model<Long, CounterModel.CounterCall> {
     }
 
     /** Compares the reads of some counters with their bounds and with each other; null if they fit. */
-    static @Nullable Violation scan(CallTable table, ValueTable values, List<int[]> counters, long initial) {
+    private static @Nullable Violation scan(CallTable table, ValueTable values, List<int[]> counters, long initial) {
         for (int[] calls : counters) {
             Violation violation = new CounterModel(table, values, calls, initial).scan(calls);
             if (violation != null) {
@@ -65,11 +65,11 @@ final class CounterModel implements Model<Long, CounterModel.CounterCall> {
         return null;
     }
 
-    /** Returns the bounds of one read. */
-    static CounterBounds bounds(CallTable table, ValueTable values, long initial, int read) {
+    /** Returns the bounds of one read, from the additions to its key among some calls. */
+    static CounterBounds bounds(CallTable table, ValueTable values, long initial, int read, int[] calls) {
         long low = initial;
         long high = initial;
-        for (int call = 0; call < table.size(); call++) {
+        for (int call : calls) {
             if (table.key(call) == table.key(read)
                     && table.type(call) == CallType.ADD
                     && table.possible(call)

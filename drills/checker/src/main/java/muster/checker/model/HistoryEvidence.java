@@ -9,6 +9,7 @@ import muster.checker.history.CallTable;
 import muster.checker.history.CallType;
 import muster.checker.history.ValueTable;
 import muster.checker.search.LongIntMap;
+import muster.checker.txn.TransactionTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,17 @@ public final class HistoryEvidence {
     private void forEachAccess(AccessVisitor visitor) {
         for (int call = 0; call < calls.size(); call++) {
             CallType type = calls.type(call);
+            if (history.model().transactional()) {
+                TransactionTable table = history.transactions();
+                for (int step = table.firstStep(call); step < table.firstStep(call + 1); step++) {
+                    visitor.visit(
+                            call,
+                            key(table.keyCode(step)),
+                            table.writes(step),
+                            table.writes(step) ? ABSENT : table.value(step));
+                }
+                continue;
+            }
             if (type == CallType.MULTI_KEY) {
                 for (MultiKeyModel.KeyAccess access :
                         MultiKeyModel.accesses(calls, values, call, history.ignoresNil())) {
@@ -82,15 +94,16 @@ public final class HistoryEvidence {
             }
             // A refused acquire is a result too: the lock could have been granted twice.
             boolean observes = switch (type) {
-                case READ, COMPARE_AND_SET -> calls.answered(call);
+                case READ, COMPARE_AND_SET, DRAIN -> calls.answered(call);
+                case DEQUEUE -> calls.ok(call) && !history.options().finalReads();
                 case ACQUIRE -> calls.status(call) != CallStatus.UNKNOWN;
                 case RELEASE -> calls.ok(call) && history.initialGiven();
-                case WRITE, APPEND, DELETE, MULTI_KEY, ADD, TRANSFER -> false;
+                case WRITE, APPEND, DELETE, MULTI_KEY, ADD, TRANSFER, ENQUEUE -> false;
             };
             visitor.visit(
                     call,
                     key(calls.key(call)),
-                    type != CallType.READ,
+                    !type.returnsValue(),
                     observes ? RegisterCheck.seen(calls, call) : ABSENT);
         }
     }
@@ -108,9 +121,10 @@ public final class HistoryEvidence {
                 key.firstUpdate != ABSENT && key.firstUpdate != call && calls.start(key.firstUpdate) <= calls.end(call);
         boolean given = history.initialGiven() && calls.ok(call);
         return switch (history.model()) {
-            case REGISTER, KV, COUNTER ->
+            case REGISTER, KV, COUNTER, LIST_APPEND, RW_REGISTER ->
                 updated || given || (calls.ok(call) && seen != ValueTable.NIL && seen != history.initial(key.key));
             case MUTEX -> updated || given;
+            case QUEUE -> updated || QueueCheck.taken(calls, values, call).length > 0;
             case SET -> updated || given || (seen != ValueTable.NIL && values.size(seen) > 0);
             case BANK -> {
                 if (history.initial() != ValueTable.NIL) {
@@ -147,6 +161,13 @@ public final class HistoryEvidence {
         }
         if (history.model() == ModelKind.MUTEX) {
             return "no acquire was answered after a successful one" + sameKey;
+        }
+        if (history.model() == ModelKind.QUEUE) {
+            return "no %s follows a successful enqueue%s"
+                    .formatted(history.options().finalReads() ? "drain" : "dequeue", sameKey);
+        }
+        if (!observed && history.options().finalReads()) {
+            return "no final read returned a value after the last add";
         }
         if (!observed) {
             return "no read returned a value";

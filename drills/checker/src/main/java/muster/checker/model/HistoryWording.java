@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import muster.checker.history.CallStatus;
 import muster.checker.history.CallTable;
@@ -18,6 +19,8 @@ import muster.checker.search.Violation;
 
 /** Puts the operations of a history, and its violations, into words. An operation is named by the place of its invocation. */
 public final class HistoryWording {
+    private static final int MOST_STEPS = 12;
+
     private final ModelledHistory history;
     private final RecordedHistory recorded;
     private final CallTable calls;
@@ -35,9 +38,11 @@ public final class HistoryWording {
         int value = calls.value(call);
         CallType type = recorded.type(call);
         return switch (type) {
-            case READ -> recorded.status(call) == CallStatus.OK ? "read " + values.text(value) : "read";
+            case READ, DEQUEUE, DRAIN ->
+                type.id() + (recorded.status(call) == CallStatus.OK ? " " + values.text(value) : "");
             case DELETE, ACQUIRE, RELEASE -> type.id();
-            case WRITE, APPEND, ADD, MULTI_KEY -> type.id() + " " + values.text(value);
+            case MULTI_KEY -> history.model().transactional() ? steps(value) : "txn " + values.text(value);
+            case WRITE, APPEND, ADD, ENQUEUE -> type.id() + " " + values.text(value);
             case COMPARE_AND_SET -> "cas %s to %s".formatted(values.text(calls.expected(call)), values.text(value));
             case TRANSFER ->
                 "transfer %s from %s to %s"
@@ -46,6 +51,18 @@ public final class HistoryWording {
                                 values.text(values.element(value, 0)),
                                 values.text(values.element(value, 1)));
         };
+    }
+
+    private String steps(int transaction) {
+        int more = values.size(transaction) - MOST_STEPS;
+        return values.elements(transaction)
+                .limit(MOST_STEPS)
+                .mapToObj(step -> "%s %s %s"
+                        .formatted(
+                                values.name(values.element(step, 0)),
+                                values.text(values.element(step, 1)),
+                                values.text(values.element(step, 2))))
+                .collect(Collectors.joining(", ", "", more > 0 ? ", and %d more".formatted(more) : ""));
     }
 
     /** Names the outcome of an operation: ok, failed, unknown, mismatch or ignored. */
@@ -93,7 +110,10 @@ public final class HistoryWording {
             case REFUSED_WRITE ->
                 "%s saw %s, which only %s had tried to %s"
                         .formatted(
-                                reader(last), values.text(calls.value(first)), named(first), set() ? "add" : "write");
+                                reader(last),
+                                values.text(calls.value(first)),
+                                named(first),
+                                set() || queue() ? calls.type(first).id() : "write");
             case REPLACED_TWICE ->
                 "%s and %s both replaced a value that the register had only once: one update is lost"
                         .formatted(named(first), named(last));
@@ -132,6 +152,32 @@ public final class HistoryWording {
                                 values.text(lacking(calls.value(first), last)),
                                 values.text(lacking(calls.value(last), first)),
                                 reader(last));
+            case DEQUEUED_TWICE ->
+                "the element %s was enqueued once (%s), but came out twice: in %s"
+                        .formatted(
+                                values.text(calls.value(first)),
+                                recorded.place(first),
+                                roles.stream()
+                                        .skip(1)
+                                        .distinct()
+                                        .map(this::reader)
+                                        .collect(Collectors.joining(" and ")));
+            case OVERTAKEN ->
+                "%s returned %s ahead of %s, although %s ended before %s began"
+                        .formatted(
+                                reader(last),
+                                values.text(calls.value(roles.get(1))),
+                                values.text(calls.value(first)),
+                                named(first),
+                                named(roles.get(1)));
+            case NOT_EMPTY ->
+                "%s found the queue empty, although it still had the element of %s"
+                        .formatted(
+                                reader(last),
+                                roles.stream()
+                                        .limit(roles.size() - 1L)
+                                        .map(this::named)
+                                        .collect(Collectors.joining(" or of ")));
             case OUT_OF_BOUNDS -> outOfBounds(last);
             case DECREASED ->
                 "%s began after %s had ended, although up to then the counter only grows"
@@ -206,7 +252,11 @@ public final class HistoryWording {
 
     private String outOfBounds(int read) {
         CounterModel.CounterBounds bounds = CounterModel.bounds(
-                calls, values, values.integer(history.initial()).orElseThrow(), read);
+                calls,
+                values,
+                values.integer(history.initial()).orElseThrow(),
+                read,
+                IntStream.range(0, calls.size()).toArray());
         return "%s is impossible: the additions up to then give %s"
                 .formatted(
                         named(read),
@@ -227,7 +277,13 @@ public final class HistoryWording {
 
     /** Names a read without its value, which the sentence gives in its own way. */
     private String reader(int call) {
-        return calls.type(call) == CallType.READ ? "the read in " + recorded.place(call) : named(call);
+        return calls.type(call).returnsValue() && calls.type(call) != CallType.MULTI_KEY
+                ? "the %s in %s".formatted(calls.type(call).id(), recorded.place(call))
+                : named(call);
+    }
+
+    private boolean queue() {
+        return history.model() == ModelKind.QUEUE;
     }
 
     private boolean set() {
@@ -235,16 +291,16 @@ public final class HistoryWording {
     }
 
     private String written() {
-        return set() ? "added" : "written";
+        return set() ? "added" : queue() ? "enqueued" : "written";
     }
 
     private String unwritten(int call) {
-        if (!set()) {
+        if (!set() && calls.type(call) != CallType.DRAIN) {
             return values.text(RegisterCheck.seen(calls, call));
         }
         Set<Integer> added = elements(history.initial());
         IntStream.range(0, calls.size())
-                .filter(add -> calls.type(add) == CallType.ADD
+                .filter(add -> calls.type(add) == (set() ? CallType.ADD : CallType.ENQUEUE)
                         && calls.possible(add)
                         && calls.key(add) == calls.key(call)
                         && calls.start(add) <= calls.end(call))
@@ -261,7 +317,7 @@ public final class HistoryWording {
     }
 
     private int firstNotIn(int collection, Set<Integer> others) {
-        return members(collection)
+        return values.elements(collection)
                 .filter(element -> !others.contains(element))
                 .findFirst()
                 .orElseThrow();
@@ -269,18 +325,13 @@ public final class HistoryWording {
 
     private int duplicate(int read) {
         Set<Integer> seen = new HashSet<>();
-        return members(calls.value(read))
+        return values.elements(calls.value(read))
                 .filter(element -> !seen.add(element))
                 .findFirst()
                 .orElseThrow();
     }
 
     private Set<Integer> elements(int collection) {
-        return members(collection).collect(HashSet::new, Set::add, Set::addAll);
-    }
-
-    private IntStream members(int collection) {
-        return IntStream.range(0, collection == ValueTable.NIL ? 0 : values.size(collection))
-                .map(index -> values.element(collection, index));
+        return values.elements(collection).collect(HashSet::new, Set::add, Set::addAll);
     }
 }

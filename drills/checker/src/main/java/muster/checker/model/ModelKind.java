@@ -21,11 +21,19 @@ public enum ModelKind {
     MUTEX,
     SET,
     COUNTER,
-    BANK;
+    BANK,
+    QUEUE,
+    LIST_APPEND,
+    RW_REGISTER;
 
     /** The model's name on the command line. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** True if it is judged at a consistency level, by the dependencies between its transactions. */
+    public boolean transactional() {
+        return this == LIST_APPEND || this == RW_REGISTER;
     }
 
     /** True if the model has this function. */
@@ -36,6 +44,8 @@ public enum ModelKind {
             case MUTEX -> type == ACQUIRE || type == RELEASE;
             case SET, COUNTER -> type == READ || type == ADD;
             case BANK -> type == READ || type == TRANSFER;
+            case QUEUE -> type == CallType.ENQUEUE || type == CallType.DEQUEUE || type == CallType.DRAIN;
+            case LIST_APPEND, RW_REGISTER -> type == MULTI_KEY;
         };
     }
 }

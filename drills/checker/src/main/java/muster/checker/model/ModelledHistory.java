@@ -19,6 +19,7 @@ import muster.checker.read.HistoryParser;
 import muster.checker.search.CheckerResult;
 import muster.checker.search.SearchBudget;
 import muster.checker.search.Violation;
+import muster.checker.txn.TransactionTable;
 import org.jspecify.annotations.Nullable;
 
 /** A recorded history under one of the built-in models, ready to be decided. Operations and calls have the same indexes. */
@@ -27,12 +28,13 @@ public final class ModelledHistory {
     private final ValueTable values;
     private final CallTranslation translation;
     private final CallTable calls;
-    private final boolean negativeBalances;
+    private final ModelOptions options;
     private final List<String> notes;
     private final int initial;
-    private final boolean initialGiven;
+
     private final IntUnaryOperator initialByKey;
     private final @Nullable BankAccounts accounts;
+    private final @Nullable TransactionTable transactions;
 
     /**
      * @throws HistoryException if the history is empty, or if an operation or the initial state does not fit the model
@@ -44,8 +46,10 @@ public final class ModelledHistory {
         this.recorded = recorded;
         values = recorded.values();
         translation = new CallTranslation(recorded, options);
-        calls = translation.calls();
-        negativeBalances = options.negativeBalances();
+        this.options = options;
+        requireApplicable(options);
+        CallTable all = translation.calls();
+        calls = options.finalReads() ? all.withReads(FinalReads.of(recorded, all, true)::get) : all;
         notes = new ArrayList<>(recorded.notes());
         int ignored = translation.ignoredReads();
         if (ignored > 0) {
@@ -53,10 +57,10 @@ public final class ModelledHistory {
                     + switch (model()) {
                         case REGISTER, KV -> ", as in Knossos. If nil means unset: --nil unset";
                         case COUNTER -> ". If nil means 0: --nil unset";
-                        case MUTEX, SET, BANK -> ".";
+                        default -> ".";
                     });
         }
-        initialGiven = options.initial() != null;
+
         int stated = options.initial() == null ? usualInitial() : given(options.initial());
         boolean bank = model() == ModelKind.BANK;
         initial = bank && values.integer(stated).isPresent() ? eachOrTotal(stated) : stated;
@@ -67,6 +71,26 @@ public final class ModelledHistory {
                 : null;
         if (bank && initial == ValueTable.NIL) {
             noteAssumedTotal();
+        }
+        if (translation.has(CallType.DRAIN)) {
+            QueueCheck.requireUniqueIfDrained(calls, recorded);
+        }
+        transactions = model().transactional()
+                ? new TransactionTable(
+                        recorded, model() == ModelKind.LIST_APPEND, initialByKey, translation.ignoresNil())
+                : null;
+    }
+
+    private void requireApplicable(ModelOptions given) {
+        if (given.consistency() != null && !model().transactional()) {
+            throw HistoryProblem.OPTION_NOT_IN_MODEL.at(0, "--consistency", model().id());
+        }
+        if (given.finalReads()
+                && !Set.of(ModelKind.SET, ModelKind.COUNTER, ModelKind.QUEUE).contains(model())) {
+            throw HistoryProblem.OPTION_NOT_IN_MODEL.at(0, "--final-reads", model().id());
+        }
+        if (!recorded.hasInvocations() && !model().transactional()) {
+            throw HistoryProblem.NOT_INVOKED.at(recorded.line(0), values.text(recorded.process(0)));
         }
     }
 
@@ -90,13 +114,13 @@ public final class ModelledHistory {
         if (model() == ModelKind.BANK && recorded.format() == HistoryFormat.MUSTER) {
             return values.code(Map.of());
         }
-        if (translation.has(CallType.MULTI_KEY) && readsZeroFirst()) {
+        if (model() == ModelKind.KV && translation.has(CallType.MULTI_KEY) && readsZeroFirst()) {
             notes.add("Keys were taken to start with 0, which is read before it is written. If not: --initial nil");
             return values.code(0L);
         }
         return switch (model()) {
             case KV -> readsEmptyText() ? values.code("") : ValueTable.NIL;
-            case REGISTER, BANK -> ValueTable.NIL;
+            case REGISTER, BANK, QUEUE, LIST_APPEND, RW_REGISTER -> ValueTable.NIL;
             case MUTEX -> values.code("free");
             case SET -> values.code(Set.of());
             case COUNTER -> values.code(0L);
@@ -123,7 +147,7 @@ public final class ModelledHistory {
             int value = calls.value(call);
             if (calls.type(call) == CallType.MULTI_KEY && values.size(value) > 0) {
                 int access = values.element(value, 0);
-                return values.name(values.element(access, 0)).equals("read")
+                return values.name(values.element(access, 0)).startsWith("r")
                         && values.element(access, 2) == values.code(0L);
             }
         }
@@ -141,7 +165,8 @@ public final class ModelledHistory {
         ValueTable.Shape shape = values.shape(value);
         boolean number = values.integer(value).isPresent();
         String needed = switch (model()) {
-            case REGISTER, KV -> null;
+            case REGISTER, KV, RW_REGISTER -> null;
+            case QUEUE, LIST_APPEND -> value == ValueTable.NIL ? null : "no element";
             case MUTEX -> values.name(value).matches("free|held") ? null : "free or held";
             case SET ->
                 shape == ValueTable.Shape.VECTOR || shape == ValueTable.Shape.SET
@@ -175,9 +200,9 @@ public final class ModelledHistory {
         return number;
     }
 
-    /** Decides the history. A violation is the earliest one. That it holds does not mean that it has {@link HistoryEvidence}. */
+    /** Decides a history without {@link #transactions}. A violation is the earliest one. That it holds does not mean that it has {@link HistoryEvidence}. */
     public CheckerResult decide(SearchBudget budget) {
-        return EarliestViolation.find(calls, budget, this::decide);
+        return options.finalReads() ? decideFinal(calls, budget) : EarliestViolation.find(calls, budget, this::decide);
     }
 
     private CheckerResult decide(CallTable table, SearchBudget budget) {
@@ -191,21 +216,23 @@ public final class ModelledHistory {
                         : RegisterCheck.decide(table, initialByKey, budget);
             }
             case MUTEX -> MutexModel.check(table, values.name(initial).equals("held"), budget);
+            case QUEUE -> QueueCheck.check(table, values, true, budget);
+            case LIST_APPEND, RW_REGISTER ->
+                throw new IllegalStateException("transactions are analysed, not linearized");
             case SET -> SetCheck.check(table, values, initial);
             case COUNTER ->
                 CounterModel.check(table, values, values.integer(initial).orElseThrow(), budget);
-            case BANK -> BankModel.check(table, values, initial, accounts(), negativeBalances, budget);
+            case BANK -> BankModel.check(table, values, initial, accounts(), options.negativeBalances(), budget);
         };
     }
 
     /** Decides the calls with only their final reads, and with little effort. For a counter the bounds suffice, as in Jepsen. */
     CheckerResult decideFinal(CallTable table, SearchBudget budget) {
-        if (model() != ModelKind.COUNTER) {
-            return decide(table, budget.verdictOnly().withRounds(1));
-        }
-        Violation violation = CounterModel.scan(
-                table, values, table.byKey(), values.integer(initial).orElseThrow());
-        return violation == null ? new CheckerResult.Holds(0, 0) : new CheckerResult.Broken(violation);
+        return switch (model()) {
+            case SET, COUNTER -> FinalReads.check(table, values, initial);
+            case QUEUE -> QueueCheck.check(table, values, false, budget);
+            default -> decide(table, budget.verdictOnly().withRounds(1));
+        };
     }
 
     /** Where operations have keys, a map gives each key its own initial value. */
@@ -230,6 +257,11 @@ public final class ModelledHistory {
         if (violation.type() == Violation.Type.NIL_BALANCE && calls.value(last) == ValueTable.NIL) {
             return List.of("If nil means that the result is unknown: --nil any");
         }
+        if (model() == ModelKind.QUEUE) {
+            return translation.has(CallType.DRAIN) && decideFinal(calls, budget) instanceof CheckerResult.Holds
+                    ? List.of("No element was lost or invented. To judge only that: --final-reads")
+                    : List.of();
+        }
         boolean beforeAnyWrite = violation.type() == Violation.Type.NEVER_WRITTEN
                 && initial == ValueTable.NIL
                 && IntStream.range(0, calls.size())
@@ -243,6 +275,15 @@ public final class ModelledHistory {
 
     public ModelKind model() {
         return translation.model();
+    }
+
+    public ModelOptions options() {
+        return options;
+    }
+
+    /** The steps of the operations, if the model is transactional. */
+    public TransactionTable transactions() {
+        return Objects.requireNonNull(transactions);
     }
 
     public RecordedHistory recorded() {
@@ -267,7 +308,7 @@ public final class ModelledHistory {
     }
 
     boolean initialGiven() {
-        return initialGiven;
+        return options.initial() != null;
     }
 
     boolean ignoresNil() {
@@ -281,6 +322,9 @@ public final class ModelledHistory {
 
     /** The initial state for people. */
     public String initialText() {
+        if (model() == ModelKind.QUEUE || model() == ModelKind.LIST_APPEND) {
+            return "[]";
+        }
         if (model() == ModelKind.BANK && values.shape(initial) != ValueTable.Shape.MAP) {
             return initial == ValueTable.NIL ? "as first read" : "total " + values.text(initial);
         }

@@ -77,7 +77,7 @@ final class MultiKeyModel implements Model<Map<Integer, Integer>, List<MultiKeyM
         List<KeyAccess> accesses = new ArrayList<>();
         for (int i = 0; i < values.size(value); i++) {
             int access = values.element(value, i);
-            boolean writes = values.name(values.element(access, 0)).equals("write");
+            boolean writes = values.name(values.element(access, 0)).startsWith("w");
             if (writes || (table.ok(call) && !(ignoreNil && values.element(access, 2) == ValueTable.NIL))) {
                 accesses.add(new KeyAccess(writes, values.element(access, 1), values.element(access, 2)));
             }

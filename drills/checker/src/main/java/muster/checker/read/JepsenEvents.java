@@ -49,8 +49,8 @@ final class JepsenEvents {
     private int refused;
     private int events;
     private int lastLine;
-    /** The first line with a transaction in Elle's notation; 0 if there is none. Later lines tell its kind. */
-    private int transactionLine;
+    /** True from the first transaction in Elle's notation on. Elle reads only the value, so the function may be any, or absent. */
+    private boolean transactional;
 
     private JepsenEvents(HistoryFormat format) {
         history = new RecordedHistory(format);
@@ -69,9 +69,7 @@ final class JepsenEvents {
         try {
             all.history.skipLines(reader.applyAsInt(all));
         } catch (HistoryException e) {
-            if (e.problem() == HistoryProblem.TRANSACTIONAL) {
-                throw e;
-            }
+
             // The rest of the file cannot be told apart, so there are no counts.
             throw all.placed(all.firstRefused == null ? new RefusedEvent(e, all.events + 1) : all.firstRefused);
         }
@@ -99,7 +97,7 @@ final class JepsenEvents {
         lastLine = line;
         if (isNemesis()) {
             history.skipNemesis();
-        } else if (!transactional(fields.get(VALUE), line)) {
+        } else {
             try {
                 addClientEvent(line, mismatch);
             } catch (HistoryException e) {
@@ -143,9 +141,11 @@ final class JepsenEvents {
     private void addClientEvent(int line, boolean mismatch) {
         fields.requireDistinct(line);
         Object type = fields.require(TYPE, line);
-        int client = values.code(fields.require(PROCESS, line));
-        Object function = fields.require(FUNCTION, line);
-        CallType call = call(function).orElse(null);
+        transactional = transactional || isTransaction(fields.get(VALUE));
+        boolean optional = transactional && !fields.hasUnread();
+        int client = values.code(optional ? fields.get(PROCESS) : fields.require(PROCESS, line));
+        Object function = transactional ? fields.get(FUNCTION) : fields.require(FUNCTION, line);
+        CallType call = transactional ? CallType.MULTI_KEY : call(function).orElse(null);
         if (call == null) {
             throw HistoryProblem.UNKNOWN_FUNCTION.at(line, EdnParser.quote(function));
         }
@@ -157,6 +157,14 @@ final class JepsenEvents {
             case "info" -> CallStatus.UNKNOWN;
             default -> throw HistoryProblem.UNKNOWN_TYPE.at(line, EdnParser.quote(type));
         };
+        if (transactional && status != null && (history.size() == 0 || !history.hasInvocations())) {
+            history.addCompleted(
+                    client, status, values.code(fields.get(KEY)), values.code(fields.require(VALUE, line)), line);
+            return;
+        }
+        if (!history.hasInvocations()) {
+            throw HistoryProblem.NOT_INVOKED.at(history.line(0), values.text(history.process(0)));
+        }
         int operation = status == null ? invoke(client, call, line) : complete(client, call, status, line);
         if (call == CallType.READ
                 && (name(fields.get(FINAL)).equals("true") || name(function).equalsIgnoreCase("final-read"))) {
@@ -174,8 +182,8 @@ final class JepsenEvents {
         if (!fields.has(VALUE)) {
             history.markWithoutValue(operation);
             switch (call) {
-                case READ, DELETE, ACQUIRE, RELEASE -> {}
-                case COMPARE_AND_SET, APPEND, ADD, TRANSFER -> throw fields.missing(VALUE, line);
+                case READ, DELETE, ACQUIRE, RELEASE, DEQUEUE, DRAIN -> {}
+                case COMPARE_AND_SET, APPEND, ADD, TRANSFER, ENQUEUE -> throw fields.missing(VALUE, line);
                 case WRITE, MULTI_KEY -> {
                     if (fields.hasUnread()) {
                         throw fields.missing(VALUE, line);
@@ -209,7 +217,7 @@ final class JepsenEvents {
                     values.text(history.key(operation)));
         }
         boolean ok = status == CallStatus.OK;
-        if (ok && !fields.has(VALUE) && (call == CallType.READ || call == CallType.MULTI_KEY)) {
+        if (ok && !fields.has(VALUE) && call.returnsValue()) {
             throw fields.missing(VALUE, line);
         }
         if (ok && fields.get(VALUE) != null && !awaitingValue.isEmpty()) {
@@ -219,28 +227,17 @@ final class JepsenEvents {
         return operation;
     }
 
-    /** True from the first transaction on. Refuses the history as soon as a write shows which workload it is. */
-    private boolean transactional(@Nullable Object value, int line) {
-        if (value instanceof List<?> accesses) {
-            for (Object each : accesses) {
-                if (!(each instanceof List<?> access
-                        && access.size() == 3
-                        && ELLE_FUNCTIONS.contains(name(access.getFirst())))) {
-                    break;
-                }
-                transactionLine = transactionLine == 0 ? line : transactionLine;
-                if (!name(access.getFirst()).equals("r")) {
-                    throw HistoryProblem.TRANSACTIONAL.at(
-                            transactionLine, name(access.getFirst()).equals("w") ? "rw-register" : "list-append");
-                }
-            }
-        }
-        return transactionLine != 0;
+    private static boolean isTransaction(@Nullable Object value) {
+        return value instanceof List<?> steps
+                && !steps.isEmpty()
+                && steps.getFirst() instanceof List<?> step
+                && step.size() == 3
+                && ELLE_FUNCTIONS.contains(name(step.getFirst()));
     }
 
     private RecordedHistory finish() {
-        if (transactionLine != 0) {
-            throw HistoryProblem.TRANSACTIONAL.at(transactionLine, "rw-register or long-fork");
+        if (!history.hasInvocations()) {
+            history.note("The file has no invocations, so real time was not checked.");
         }
         awaitingValue.values().forEach(this::refuse);
         if (firstRefused != null) {

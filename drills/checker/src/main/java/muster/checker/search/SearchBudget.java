@@ -47,7 +47,8 @@ public final class SearchBudget {
         return rounds;
     }
 
-    boolean expired() {
+    /** True once the time has passed. */
+    public boolean expired() {
         return System.nanoTime() - deadlineNanos >= 0;
     }
 

@@ -53,7 +53,13 @@ public record Violation(Type type, List<Integer> calls) {
         /** A read that returned nil, for all balances or for one. */
         NIL_BALANCE,
         /** The first read, or absent if the accounts were given; a read with an account that the bank does not have. */
-        UNKNOWN_ACCOUNT
+        UNKNOWN_ACCOUNT,
+        /** An enqueue; two calls that both returned its element, which may be one drain. */
+        DEQUEUED_TWICE,
+        /** An enqueue; a later enqueue; a call that returned the second element while the first was still there. */
+        OVERTAKEN,
+        /** Enqueues, of whose elements at least one was there at any moment of the last call, which found the queue empty. */
+        NOT_EMPTY
     }
 
     /** Returns a violation with the calls in the roles that the type lists. */

@@ -42,7 +42,7 @@ public record ClientTimeline(List<OperationBar> bars, int columns, int omitted) 
     /** Returns the operations nearest to the witness of a verdict; the first ones if it has none. */
     public static ClientTimeline around(ModelledHistory history, HistoryVerdict verdict) {
         CallTable calls = history.calls();
-        if (calls.size() == 0) {
+        if (calls.size() == 0 || !history.recorded().hasInvocations()) {
             return new ClientTimeline(List.of(), 0, 0);
         }
         Set<Integer> witness =
@@ -70,7 +70,7 @@ public record ClientTimeline(List<OperationBar> bars, int columns, int omitted) 
                 .filter(call -> !witness.contains(call))
                 .mapToLong(call -> distance(calls, call, anchors) << 32 | call)
                 .sorted()
-                .limit(MOST_BARS - shown.size())
+                .limit(Math.max(0, MOST_BARS - shown.size()))
                 .forEach(packed -> shown.add((int) packed));
         long[] columns = events(calls, Set.copyOf(shown));
         return new ClientTimeline(

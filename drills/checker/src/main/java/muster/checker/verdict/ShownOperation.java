@@ -32,10 +32,15 @@ public record ShownOperation(
         return event == null ? "line" : "event";
     }
 
+    /** What the sentences about an anomaly call it, if it is a transaction: "T17". */
+    public String name() {
+        return "T" + (event == null ? line : event);
+    }
+
     /** The places of its invocation and its completion: "17-20". */
     public String places() {
         if (event != null) {
-            return endEvent == null ? event.toString() : event + "-" + endEvent;
+            return endEvent == null || endEvent.equals(event) ? event.toString() : event + "-" + endEvent;
         }
         return endLine == null || endLine == line ? Integer.toString(line) : line + "-" + endLine;
     }

@@ -92,6 +92,15 @@ final class BruteForce {
                     state.put(op.key(), number(old) + number(op.argument()));
                 }
             }
+            case "enqueue", "dequeue" -> {
+                List<Object> queue = new ArrayList<>(old instanceof List<?> list ? list : List.of());
+                if (op.argument() != null) {
+                    queue.add(op.argument());
+                } else if (!queue.isEmpty()) {
+                    result = queue.removeFirst();
+                }
+                state.put(op.key(), queue);
+            }
             case "transfer" -> {
                 Map<?, ?> transfer = (Map<?, ?>) Objects.requireNonNull(op.argument());
                 long amount = number(transfer.get("amount"));

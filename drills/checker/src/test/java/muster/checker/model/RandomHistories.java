@@ -32,7 +32,17 @@ import org.jspecify.annotations.Nullable;
 final class RandomHistories {
     static final int HISTORIES = Integer.getInteger("muster.histories", 20_000);
     static final List<String> WORKLOADS = List.of(
-            "register", "register-unique", "kv", "kv-txn", "mutex", "set", "counter", "bank", "bank-unknown-start");
+            "register",
+            "register-unique",
+            "kv",
+            "kv-txn",
+            "mutex",
+            "set",
+            "counter",
+            "bank",
+            "bank-unknown-start",
+            "queue",
+            "queue-unique");
 
     private static final long SEED = Long.getLong("muster.seed", 1);
 
@@ -193,12 +203,13 @@ final class RandomHistories {
             case "register", "register-unique" -> List.of("read", "read", "write", "write", "cas");
             case "kv" -> List.of("read", "read", "read", "append", "append", "write", "cas", "delete");
             case "kv-txn" -> List.of("txn", "txn", "txn", "read", "write");
+            case "queue", "queue-unique" -> List.of("enqueue", "dequeue");
             case "mutex" -> List.of("acquire", "release");
             case "set", "counter" -> List.of("read", "add");
             default -> List.of("read", "transfer");
         };
         String function = pick(functions, random);
-        boolean unique = workload.equals("register-unique");
+        boolean unique = workload.endsWith("-unique");
         Object value = workload.equals("kv")
                 ? pick(List.of("x", "y", "xy"), random)
                 : (Object) (unique ? index : random.nextLong(3));
@@ -206,7 +217,7 @@ final class RandomHistories {
                 ? pick(List.of("x", "xy"), random)
                 : (Object) (unique ? index - random.nextLong(-1, 4) : random.nextLong(3));
         Object argument = switch (function) {
-            case "write", "append" -> value;
+            case "write", "append", "enqueue" -> value;
             case "cas" -> Arrays.asList(random.nextInt(5) == 0 ? null : expected, value);
             case "add" -> random.nextLong(decrements ? -1 : 1, 4);
             case "transfer" ->

@@ -1,7 +1,6 @@
 package muster.checker.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,37 +8,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import muster.checker.history.HistoryException;
-import muster.checker.history.HistoryProblem;
 import muster.checker.model.ModelOptions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * The recorded histories of Knossos, Porcupine and Elle, with the verdicts of their own tests. They are not part of the project: each is a
- * folder with a {@code VERDICTS.tsv}, in {@code ../shared/corpora} or in {@code MUSTER_TEST_CORPORA}.
+ * folder with a {@code VERDICTS.tsv}, in the folder {@code MUSTER_TEST_CORPORA}.
  */
 class CorporaTest {
-    private static final Path CORPORA =
-            Path.of(Objects.requireNonNullElse(System.getenv("MUSTER_TEST_CORPORA"), "../../../shared/corpora"));
+    private static final @Nullable String CORPORA = System.getenv("MUSTER_TEST_CORPORA");
 
-    private record Sample(Path file, boolean holds, boolean transactional, String model) {}
+    private record Sample(Path file, boolean holds, String model) {}
 
     private static List<Sample> samples() throws IOException {
-        if (!Files.isDirectory(CORPORA)) {
+        if (CORPORA == null || CORPORA.isEmpty()) {
             return List.of();
         }
         List<Sample> samples = new ArrayList<>();
-        try (Stream<Path> tables = Files.find(CORPORA, 2, (path, _) -> path.endsWith("VERDICTS.tsv"))) {
+        try (Stream<Path> tables = Files.find(Path.of(CORPORA), 2, (path, _) -> path.endsWith("VERDICTS.tsv"))) {
             for (Path table : tables.sorted().toList()) {
                 for (String row : Files.readAllLines(table).stream().skip(1).toList()) {
                     String[] cells = row.split("\t", -1);
                     samples.add(new Sample(
                             table.resolveSibling(cells[0]),
                             cells[1].equals("linearizable") || cells[1].equals("valid"),
-                            cells[2].matches("(list-append|rw-register|long-fork).*"),
                             cells[2]));
                 }
             }
@@ -61,14 +56,7 @@ class CorporaTest {
 
     private static void check(Sample sample) throws IOException {
         byte[] bytes = Files.readAllBytes(sample.file());
-        if (sample.transactional()) {
-            assertThatThrownBy(() -> Histories.check(bytes, ModelOptions.RECOGNIZED))
-                    .isInstanceOfSatisfying(
-                            HistoryException.class,
-                            e -> assertThat(e.problem()).isEqualTo(HistoryProblem.TRANSACTIONAL))
-                    .hasMessageContaining(sample.model().split(" ", -1)[0]);
-            return;
-        }
+
         // Knossos calls a history valid in which nothing succeeded.
         boolean succeeded = new String(bytes, StandardCharsets.ISO_8859_1).contains(":ok");
         VerdictKind expected =

@@ -48,8 +48,8 @@ final class Histories {
     static String sequential(String... operations) {
         StringBuilder text = new StringBuilder();
         for (String operation : operations) {
-            text.append(
-                    edn("0 invoke " + (operation.startsWith("read") ? "read nil" : operation), "0 ok " + operation));
+            text.append(edn(
+                    "0 invoke " + operation.replaceFirst("^(read|dequeue|drain) .*", "$1 nil"), "0 ok " + operation));
         }
         return text.toString();
     }

@@ -132,7 +132,7 @@ class HistoryReadingTest {
         assertRefused(good + edn("0 ok write 1"), HistoryProblem.NOT_INVOKED, 3);
         assertRefused(edn("0 invoke write 1", "0 ok read 1"), HistoryProblem.OTHER_FUNCTION, 2);
         assertRefused(edn("0 invoke cas [1 2]", "0 ok cas [1 3]"), HistoryProblem.OTHER_ARGUMENT, 2);
-        assertRefused(good + sequential("enqueue 1"), HistoryProblem.UNKNOWN_FUNCTION, 3);
+        assertRefused(good + sequential("rotate 1"), HistoryProblem.UNKNOWN_FUNCTION, 3);
         assertRefused(good + sequential("acquire nil"), HistoryProblem.FUNCTION_NOT_IN_MODEL, 3);
         assertRefused(good + sequential("cas 1"), HistoryProblem.WRONG_VALUE, 3);
         assertRefused(sequential("add 1", "read 1", "read [1]"), HistoryProblem.WRONG_VALUE, 6);
@@ -237,13 +237,6 @@ class HistoryReadingTest {
         for (String text : List.of(STALE, JSON, TEXT)) {
             assertThatThrownBy(() -> check("Test of Monday\n" + text)).hasMessageContaining("\"Test of Monday\"");
         }
-    }
-
-    @Test
-    void transactions_areRefusedByName() {
-        assertThatThrownBy(() -> check(sequential("txn [[:r 1 nil]]", "txn [[:append 1 2]]")))
-                .hasMessageContaining("(list-append)");
-        assertThatThrownBy(() -> check(sequential("txn [[:r 1 nil] [:w 1 2]]"))).hasMessageContaining("(rw-register)");
     }
 
     @Test

@@ -64,6 +64,33 @@ record ModelCases(List<String> holds, List<String> broken, List<String> undecide
                                 sequential("add 1") + failed("read nil"),
                                 sequential("read 0", "add 1"),
                                 unanswered("add 1") + sequential("read 0")));
+            case QUEUE ->
+                new ModelCases(
+                        List.of(
+                                sequential("enqueue 1", "enqueue 2", "dequeue 1", "drain [2]", "dequeue nil"),
+                                sequential("enqueue 1", "enqueue 2")
+                                        + unanswered("dequeue nil")
+                                        + sequential("dequeue 2")),
+                        List.of(
+                                sequential("enqueue 1", "dequeue 1", "dequeue 1"),
+                                sequential("enqueue 1", "enqueue 2", "drain [2 1]"),
+                                sequential("enqueue 1", "drain [1 2]"),
+                                sequential("enqueue 1", "drain []")),
+                        List.of(sequential("enqueue 1", "enqueue 2"), sequential("dequeue nil", "enqueue 1")));
+            case LIST_APPEND ->
+                new ModelCases(
+                        List.of(
+                                sequential("txn [[:append 0 1]]", "txn [[:r 0 [1]]]"),
+                                unanswered("txn [[:append 0 1]]") + sequential("txn [[:r 0 [1]]]")),
+                        List.of(sequential("txn [[:append 0 1]]", "txn [[:r 0 []]]")),
+                        List.of(
+                                sequential("txn [[:append 0 1]]"),
+                                unanswered("txn [[:append 0 1]]") + sequential("txn [[:r 0 []]]")));
+            case RW_REGISTER ->
+                new ModelCases(
+                        List.of(sequential("txn [[:w 0 1]]", "txn [[:r 0 1]]")),
+                        List.of(sequential("txn [[:w 0 1]]", "txn [[:w 0 2]]", "txn [[:r 0 1]]")),
+                        List.of(sequential("txn [[:r 0 nil]]", "txn [[:w 0 1]]")));
             case BANK ->
                 new ModelCases(
                         List.of(sequential("read {0 9, 1 1}", TRANSFER, "read {0 3, 1 7}")),

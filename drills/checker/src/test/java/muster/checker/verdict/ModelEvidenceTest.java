@@ -56,7 +56,10 @@ class ModelEvidenceTest {
                 check(model, untested + withKeyField(cases.holds().getFirst(), 1));
         assertThat(verdict.verdict()).isEqualTo(VerdictKind.HOLDS);
         assertThat(verdict.untestedKeys()).isEqualTo(1);
-        assertThat(verdict.notes()).last().asString().contains("Not tested", "key 7");
+        assertThat(verdict.notes())
+                .last()
+                .asString()
+                .contains("Not tested", model.transactional() ? "key [7 0]" : "key 7");
         assertThat(check(model, untested + withKeyField(cases.broken().getFirst(), 1))
                         .verdict())
                 .isEqualTo(VerdictKind.BROKEN);

@@ -62,11 +62,15 @@ public final class ClientTimelinePicture {
     }
 
     private static String label(OperationBar bar) {
-        String text = bar.operation().operation();
-        return text.codePointCount(0, text.length()) <= LONGEST_LABEL
+        return shortened(bar.operation().operation(), LONGEST_LABEL);
+    }
+
+    /** A longer text loses its middle. */
+    static String shortened(String text, int longest) {
+        return text.codePointCount(0, text.length()) <= longest
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, 12)) + "…"
-                        + text.substring(text.offsetByCodePoints(text.length(), 13 - LONGEST_LABEL));
+                        + text.substring(text.offsetByCodePoints(text.length(), 13 - longest));
     }
 
     private static String place(ShownOperation operation) {

@@ -1,0 +1,31 @@
+package muster.pages;
+
+import java.util.List;
+import muster.checker.verdict.IsolationResult;
+import muster.pages.picture.CyclePicture;
+import org.jspecify.annotations.Nullable;
+
+/** The values of the template {@code anomaly.html}: one anomaly of transactions, drawn and told. */
+record AnomalySection(String heading, String standing, String drawing, List<String> sentences, List<String> others) {
+    static List<AnomalySection> of(@Nullable IsolationResult isolation) {
+        if (isolation == null) {
+            return List.of();
+        }
+        return isolation.anomalies().stream()
+                .map(anomaly -> new AnomalySection(
+                        anomaly.headline(),
+                        "Found: %d. The level %s %s it."
+                                .formatted(
+                                        anomaly.count(),
+                                        isolation.consistency(),
+                                        anomaly.forbidden() ? "forbids" : "allows"),
+                        CyclePicture.draw(anomaly),
+                        anomaly.explanation(),
+                        anomaly.witness().stream()
+                                .filter(each -> anomaly.cycle().stream()
+                                        .noneMatch(edge -> edge.from().equals(each.name())))
+                                .map(each -> each.name() + ": " + each.operation())
+                                .toList()))
+                .toList();
+    }
+}
