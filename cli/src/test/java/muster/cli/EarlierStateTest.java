@@ -38,6 +38,9 @@ class EarlierStateTest {
         assertThat(typed.exit()).as(typed.err()).isEqualTo(then.exit());
         assertThat(verdicts(findings(run)).stream().filter(verdict -> !verdict.startsWith("service-returns holds")))
                 .containsExactlyElementsOf(verdicts(then));
+        assertThat(findings(run).gaps())
+                .extracting(Findings.Gap::window)
+                .isEqualTo(then.gaps().stream().map(Findings.Gap::window).toList());
         assertThat(findings(run).writeCounts()).isEqualTo(then.writeCounts());
     }
 
@@ -72,12 +75,12 @@ class EarlierStateTest {
     }
 
     @Test
-    void returnOfRedundancy_isAlsoCountedFromTheInjection() throws Exception {
+    void returnOfRedundancy_isCountedFromTheInjection() throws Exception {
         Typed.muster(state, Map.of(), "report", RecordedState.ETCD_RUN);
 
         assertThat(findings(RecordedState.ETCD_RUN).verdicts())
                 .extracting(Findings.CheckResult::measured)
-                .contains("at 8.144 s, 3.867 s after the injection");
+                .contains("at 3.867 s");
     }
 
     @Test
@@ -97,14 +100,17 @@ class EarlierStateTest {
         assertThat(typed.out()).contains("\"home\"", "\"hosts\"", "09:00-17:00", "https://10.0.0.1:2379");
     }
 
-    /** Each check with its verdict and figure; sentences may change, one check was renamed, and one has gained a second figure. */
+    /** Each check with its verdict and figure; sentences may change, one check was renamed, and times are stated in another way. */
     private static List<String> verdicts(Findings findings) {
         return findings.verdicts().stream()
                 .map(judged -> "%s %s %s"
                         .formatted(
                                 FaultEffective.isNamed(judged.check()) ? "fault-effective" : judged.check(),
                                 judged.verdict(),
-                                judged.measured().replaceFirst(", \\S+ s after the injection$", "")))
+                                List.of("redundancy-returns", "write-gap", "writes-return")
+                                                .contains(judged.check())
+                                        ? ""
+                                        : judged.measured()))
                 .toList();
     }
 

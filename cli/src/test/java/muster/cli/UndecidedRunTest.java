@@ -70,7 +70,7 @@ class UndecidedRunTest {
 
     @Test
     void tour_teachesNothing() {
-        assertBound(findings().sentence());
+        assertBound(findings().summary());
         assertThat(TourLesson.LEADER.learnedFrom(findings())).startsWith("Nothing certain");
     }
 

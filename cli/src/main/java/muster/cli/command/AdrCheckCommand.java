@@ -8,6 +8,7 @@ import muster.catalog.SharedDecisions;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
+import muster.cli.run.EarlierReports;
 import muster.cli.run.RunDecisions;
 import muster.cli.screen.Paragraph;
 import muster.engine.check.Quantities;
@@ -47,6 +48,7 @@ public final class AdrCheckCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        EarlierReports.rebuild(context());
         if (out != null && !Files.isDirectory(out)) {
             throw UserException.usage(
                     CliError.NO_SUCH_DIRECTORY.with("--out", out),

@@ -15,6 +15,7 @@ import muster.cli.context.CliError;
 import muster.cli.flags.MeasureFlags;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.DecisionRuns;
+import muster.cli.run.EarlierReports;
 import muster.cli.run.RunDecisions;
 import muster.cli.run.RunSeries;
 import muster.cli.screen.DecisionScreen;
@@ -110,6 +111,7 @@ public final class AdrCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        EarlierReports.rebuild(context());
         int repeat = measure.runs(context().typed());
         steadiness.validate(context());
         Optional<DrillDecision> named = namedDecision();
@@ -122,9 +124,14 @@ public final class AdrCommand extends MusterCommand {
             List<NeededRun> needed = gathered.needed(repeat);
             terms.requireChoiceIn(named.orElseGet(
                     () -> context().drills().find(names.getFirst()).drill().decision()));
-            int exit = new RunSeries(context(), steadiness).run(needed);
+            RunSeries series = new RunSeries(context(), steadiness);
+            int exit = series.run(needed);
             if (exit != Exit.OK) {
                 return exit;
+            }
+            if (!gathered.needed(repeat).isEmpty()) {
+                notice("Some runs are missing or undecided. Next: "
+                        + series.next().text());
             }
         }
         List<JudgedRun> runs = repeat > 0 ? gathered.inLab() : names.isEmpty() ? gathered.onNewestSite() : namedRuns();

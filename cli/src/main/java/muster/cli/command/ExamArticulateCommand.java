@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import muster.cli.exam.ExerciseChoice;
 import muster.cli.exam.ExerciseClock;
+import muster.cli.run.EarlierReports;
 import muster.cli.screen.ExerciseScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
@@ -98,6 +99,7 @@ public final class ExamArticulateCommand extends MusterCommand {
                 : out;
         if (!Files.exists(path)) {
             Files.createDirectories(path.toAbsolutePath().getParent());
+            EarlierReports.rebuild(context());
             EssayFile.create(path, essay, ReportFile.all(state()));
         }
         return new EssayFile(path);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import muster.cli.context.CliError;
 import muster.cli.flags.OutputFlags;
+import muster.cli.run.EarlierReports;
 import muster.cli.screen.HistoryScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -62,6 +63,7 @@ public final class HistoryCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        EarlierReports.rebuild(context());
         Optional<ErrorBudget> budget = budget();
         RunHistory all = HistoryFiles.read(state(), Instant.now());
         RunHistory history = budget.map(all::withBudget).orElse(all);

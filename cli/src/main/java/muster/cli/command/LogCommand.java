@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import muster.cli.context.CliError;
+import muster.cli.run.EarlierReports;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.study.history.HistoryFiles;
@@ -38,6 +39,7 @@ public final class LogCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        EarlierReports.rebuild(context());
         ZoneId zone = ZoneId.systemDefault();
         LocalDate day = week == null ? LocalDate.now(zone) : monday(week);
         Path file = LogFile.write(

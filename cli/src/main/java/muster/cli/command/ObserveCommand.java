@@ -3,6 +3,7 @@ package muster.cli.command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import muster.catalog.DurationFormat;
 import muster.cli.context.CliError;
 import muster.cli.flags.LabFlags;
@@ -90,7 +91,7 @@ public final class ObserveCommand extends MusterCommand {
         Drill drill = (throughput ? Observation.THROUGHPUT : Observation.OBSERVE).drill(watched, store, List.of());
         DrillCommandRunner drillRunner =
                 new DrillCommandRunner(context(), format.json(), new BlastRadiusConfirmation(context(), null), metrics);
-        String text = "# observed for " + length + "\n";
+        String text = Observation.text(watched, Optional.empty());
         if (site != null) {
             lab.refuseWith("--site", context().typed());
             return new SiteSession(context(), site, pods.set())

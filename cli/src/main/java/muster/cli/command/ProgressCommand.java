@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import muster.cli.context.CliError;
 import muster.cli.flags.OutputFlags;
+import muster.cli.run.EarlierReports;
 import muster.cli.screen.ProgressScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
@@ -53,6 +54,7 @@ public final class ProgressCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException {
+        EarlierReports.rebuild(context());
         for (Path folder : notes) {
             if (!Files.isDirectory(folder)) {
                 throw UserException.usage(CliError.NO_SUCH_DIRECTORY.with("--notes", folder), "muster progress");

@@ -7,6 +7,7 @@ import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
+import muster.cli.run.EarlierReports;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
 import muster.engine.command.Suggestion;
@@ -75,6 +76,7 @@ public final class RunsCommand extends MusterCommand {
                         CliError.RUN_WITHOUT_REPORT.with(chosen.name()),
                         Suggestion.of("muster report %s", chosen.name()));
             }
+            EarlierReports.rebuild(context());
             Findings findings = ReportFile.read(run);
             format.print(
                     terminal(),
@@ -86,6 +88,7 @@ public final class RunsCommand extends MusterCommand {
 
     private static int list(CliContext context, OutputFlags format) {
         Terminal terminal = context.terminal();
+        EarlierReports.rebuild(context);
         List<Summary> summaries =
                 context.state().all().stream().map(run -> summary(context, run)).toList();
         if (format.json()) {
@@ -111,6 +114,6 @@ public final class RunsCommand extends MusterCommand {
             return new Summary(name, -1, "No report was written. Next: muster report " + name);
         }
         Findings findings = ReportFile.read(run);
-        return new Summary(name, findings.exit(), findings.sentence());
+        return new Summary(name, findings.exit(), findings.summary());
     }
 }

@@ -60,7 +60,7 @@ public final class TourCommand extends MusterCommand {
             stdout().print(screen.stop(
                     "%d of %d".formatted(number, TourLesson.values().length),
                     findings.facts().title(),
-                    findings.sentence(),
+                    findings.summary(),
                     stop.learnedFrom(findings)));
         }
         stdout().print(screen.end());

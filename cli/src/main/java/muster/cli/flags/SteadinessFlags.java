@@ -2,10 +2,12 @@ package muster.cli.flags;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import muster.catalog.DrillReader;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
+import muster.engine.command.Suggestion;
 import muster.engine.error.UserException;
 import muster.engine.shape.QuantityFormat;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ public final class SteadinessFlags {
     /** The option that replaces the rate of a drill's load. */
     public static final String RATE = "--rate";
 
+    private static final int LOW_RATE = 50;
     private static final String VARIABLE = "MUSTER_ALLOW_UNSTEADY";
 
     @Option(names = ALLOW, description = "Inject even if calls fail before the fault. Also: " + VARIABLE + "=1.")
@@ -62,6 +65,22 @@ public final class SteadinessFlags {
     /** Returns the drill with the rate of these flags. */
     public SourcedDrill apply(CliContext context, SourcedDrill drill) {
         return rate == null ? drill : DrillReader.withRate(drill, calls(context, rate));
+    }
+
+    /** Returns the rate that replaces those of the drills; empty if they keep theirs. */
+    public Optional<Integer> rate(CliContext context) {
+        return Optional.ofNullable(rate).map(text -> calls(context, text));
+    }
+
+    /** Returns the typed command for a busier machine: first with a low rate, then without the wait. Empty if it has both. */
+    public Optional<Suggestion> gentler(CliContext context) {
+        if (rate(context).filter(calls -> calls <= LOW_RATE).isEmpty()) {
+            return Optional.of(
+                    context.typed().with(RATE, Integer.toString(LOW_RATE)).suggestion());
+        }
+        return allowsUnsteady(context.environment())
+                ? Optional.empty()
+                : Optional.of(context.typed().withSwitch(ALLOW).suggestion());
     }
 
     private static int calls(CliContext context, String text) {

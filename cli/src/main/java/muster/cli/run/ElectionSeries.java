@@ -84,7 +84,7 @@ public final class ElectionSeries {
                 if (run.findings().exit() != Exit.OK) {
                     exit = run.findings().exit();
                     context.notice(Paragraph.labelled(
-                            "  exit " + exit, 13, run.findings().sentence()));
+                            "  exit " + exit, 13, run.findings().summary()));
                 }
                 if (evidence.getLast().faults().size() < now) {
                     break;

@@ -1,6 +1,8 @@
 package muster.cli.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import muster.catalog.DrillReader;
 import muster.cli.context.CliContext;
@@ -49,12 +51,21 @@ public final class RunFiles {
     public static Drill drill(RunFolder run, Evidence evidence) {
         RunFacts facts = evidence.facts();
         return Observation.named(facts.drill())
-                .map(observation -> observation.drill(
+                .map(observation -> observation.described(
+                        storedText(run),
                         Duration.ofNanos(evidence.journal().getLast().atNanos()),
                         facts.store(),
                         evidence.secondary().stream()
                                 .map(other -> other.facts().store())
                                 .toList()))
                 .orElseGet(() -> DrillReader.read(run.drill(), facts.drill()).drill());
+    }
+
+    private static String storedText(RunFolder run) {
+        try {
+            return Files.exists(run.drill()) ? Files.readString(run.drill()) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -9,6 +9,7 @@ import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.ProgramFlags;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.screen.Paragraph;
+import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.error.Exit;
@@ -32,6 +33,7 @@ public final class RunSeries {
 
     private final CliContext context;
     private final SteadinessFlags steadiness;
+    private boolean lackedDiskLimit;
 
     public RunSeries(CliContext context, SteadinessFlags steadiness) {
         this.context = context;
@@ -69,6 +71,14 @@ public final class RunSeries {
         return new LabSession(context, false).with(spec, lab -> runAll(runs, lab));
     }
 
+    /** Returns how to get the runs that were skipped or undecided. */
+    public Suggestion next() {
+        Suggestion again = context.typed().suggestion();
+        return lackedDiskLimit
+                ? Suggestion.of("muster lab down && %s", again)
+                : steadiness.gentler(context).orElse(Suggestion.of("%s  # on a quiet machine", again));
+    }
+
     private static boolean uses(List<Planned> runs, StoreKind.Service service) {
         return runs.stream().anyMatch(run -> run.drill().kind().service() == service);
     }
@@ -80,9 +90,8 @@ public final class RunSeries {
             return new Planned(drill.drill(), drill.text());
         }
         Duration length = observation.get() == Observation.THROUGHPUT ? SATURATED : OBSERVED;
-        return new Planned(
-                observation.get().drill(length, run.store(), List.of()),
-                "# observed for %ds\n".formatted(length.toSeconds()));
+        String text = Observation.text(length, steadiness.rate(context));
+        return new Planned(observation.get().described(text, length, run.store(), List.of()), text);
     }
 
     private int runAll(List<Planned> runs, Lab lab) throws InterruptedException {
@@ -114,6 +123,7 @@ public final class RunSeries {
 
     private int runOne(Planned run, Lab lab) throws InterruptedException {
         if (run.fillsDisk() && lab.facts().spec().disk() == null) {
+            lackedDiskLimit = true;
             note(
                     "skipped",
                     "The lab that is up has no disk limit. After \"muster lab down\", this command starts one that has.");
@@ -125,13 +135,13 @@ public final class RunSeries {
             Findings findings = new DrillCommandRunner(context, false, confirmed, new MetricsFlags(), steadiness)
                     .rehearse(run.drill(), run.text(), cluster)
                     .findings();
-            note("measured", findings.sentence());
+            note("measured", findings.summary());
             return findings.exit();
         } catch (UserException e) {
             if (e.exit() != Exit.UNDECIDED) {
                 throw e;
             }
-            note("skipped", "%s\nNext: %s".formatted(e.getMessage(), e.remedy()));
+            note("skipped", String.valueOf(e.getMessage()));
             return Exit.UNDECIDED;
         }
     }

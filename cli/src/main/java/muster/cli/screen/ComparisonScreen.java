@@ -1,6 +1,7 @@
 package muster.cli.screen;
 
 import muster.engine.check.Quantities;
+import muster.engine.command.Suggestion;
 import muster.pages.view.Row;
 import muster.study.comparison.ComparisonView;
 import muster.study.comparison.StoreComparison;
@@ -21,10 +22,12 @@ public final class ComparisonScreen {
      * Returns the text to print.
      *
      * @param comparison the comparison
+     * @param missing the number of runs that it lacks
+     * @param next the command that makes them
      * @param page the path of the page with the details
      * @param markdown the path of the page in which the reader writes a conclusion
      */
-    public String show(StoreComparison comparison, String page, String markdown) {
+    public String show(StoreComparison comparison, int missing, Suggestion next, String page, String markdown) {
         StringBuilder screen = new StringBuilder();
         for (StoreComparison.Answer answer : comparison.answers()) {
             screen.append(style.strong(answer.question())).append('\n');
@@ -42,11 +45,10 @@ public final class ComparisonScreen {
                             .append('\n'));
         }
         screen.append('\n');
-        int missing = comparison.missing().size();
+
         if (missing > 0) {
             screen.append("  not measured   %s missing or undecided\n".formatted(Quantities.count(missing, "run")))
-                    .append("  next           muster compare %s %s --run\n"
-                            .formatted(Paragraph.line(comparison.left()), Paragraph.line(comparison.right())));
+                    .append("  next           %s\n".formatted(Paragraph.line(next.text())));
         }
         screen.append("  page           ").append(Paragraph.line(page)).append('\n');
         screen.append("  conclude in    ").append(Paragraph.line(markdown)).append('\n');

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import muster.engine.check.Quantities;
 import muster.engine.report.Figure;
 import muster.engine.report.Findings;
+import muster.engine.report.PromotionRound;
 import muster.engine.report.RunFigures;
 
 /** Shows what each of several failovers of a run lost, by the commit level that was in force. */
@@ -25,7 +26,7 @@ final class FailoverTable {
         TextTable table = new TextTable(false, true, true, true, true)
                 .row("synchronous_commit", "acknowledged", "missing", "median write", "failover");
         Optional<String> doubt = Optional.empty();
-        for (Findings.Round round : findings.rounds()) {
+        for (PromotionRound round : findings.rounds()) {
             Matcher level = LEVEL.matcher(round.settings());
             List<Optional<Figure>> times = List.of(figures.writeLatency(round), figures.afterPromotion(round));
             table.row(

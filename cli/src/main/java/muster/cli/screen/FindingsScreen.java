@@ -1,8 +1,13 @@
 package muster.cli.screen;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
+import muster.engine.check.OutageAccount;
 import muster.engine.report.Findings;
+import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantComparison;
 
 /** Shows the findings of a run: the figures, then the verdicts, the summary and the path of the report, which stay visible on a terminal. */
@@ -40,6 +45,9 @@ public final class FindingsScreen {
         screen.append('\n');
         Paragraph.wrap(findings.sentence(), Paragraph.COLUMNS)
                 .forEach(line -> screen.append(style.strong(line)).append('\n'));
+        Stream.ofNullable(findings.details())
+                .flatMap(details -> Paragraph.wrap(details, Paragraph.COLUMNS).stream())
+                .forEach(line -> screen.append(line).append('\n'));
         screen.append("  report         ").append(Paragraph.line(report)).append('\n');
         unrecovered(screen, findings.unrecovered());
         return screen.toString();
@@ -56,6 +64,7 @@ public final class FindingsScreen {
         screen.append(FailoverTable.of(findings));
         Findings.WriteCounts writeCounts = findings.writeCounts();
         if (!findings.ofClientProgram()) {
+            outage(screen, findings);
             add(screen, "writes", accountsLine(writeCounts));
             add(
                     screen,
@@ -113,11 +122,35 @@ public final class FindingsScreen {
     private static void phases(StringBuilder screen, Findings findings) {
         List<String> seen = findings.phases().stream()
                 .filter(phase -> phase.at() != null)
-                .map(phase -> "%s %.2f".formatted(phase.name(), phase.at().toNanos() / 1e9))
+                .sorted(Comparator.comparingLong(
+                        phase -> Objects.requireNonNull(phase.at()).toNanos()))
+                .map(phase -> "%s %.2f"
+                        .formatted(
+                                phase.name(), Objects.requireNonNull(phase.at()).toNanos() / 1e9))
                 .toList();
         if (!seen.isEmpty()) {
             add(screen, "seconds", String.join(" · ", seen));
             screen.append('\n');
+        }
+    }
+
+    /** An outage that is the store's alone stands in the headline. */
+    private static void outage(StringBuilder screen, Findings findings) {
+        OutageAccount account = findings.outage();
+        RunFigures figures = new RunFigures(findings);
+        if (account != null && account.stretches().size() > 1) {
+            account.stretches()
+                    .forEach(stretch -> add(
+                            screen,
+                            stretch.equals(account.stretches().getFirst()) ? "whose time" : "",
+                            "%s, %s: %s"
+                                    .formatted(
+                                            stretch.cause().owner(),
+                                            figures.length(stretch),
+                                            stretch.cause().explanation())));
+        }
+        if (figures.busyMachine()) {
+            add(screen, "busy machine", "its load lengthened the times of this run");
         }
     }
 

@@ -113,6 +113,10 @@ public final class HistoryScreen {
     /** Adds what a row of the table has no room for. */
     private static void notes(StringBuilder screen, DrillHistory drill, boolean withSite) {
         String name = withSite ? "%s on %s".formatted(drill.drill(), drill.site()) : drill.drill();
+        if (drill.newest().division() != null) {
+            paragraph(
+                    screen, "  outage", "%s: %s.".formatted(name, drill.newest().division()));
+        }
         long discarded = discarded(drill.newest());
         if (discarded > 0) {
             paragraph(

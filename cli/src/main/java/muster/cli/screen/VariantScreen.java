@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.workload.AnomalyInstance;
 import muster.engine.workload.VariantComparison;
 import muster.engine.workload.VariantResult;
 
@@ -23,26 +24,33 @@ final class VariantScreen {
 
     String show(VariantComparison comparison) {
         StringBuilder screen = new StringBuilder();
-        VariantResult leading = comparison.leading();
-        if (!leading.instance().isEmpty()) {
-            screen.append(style.strong("One instance in %s, in seconds from the fault".formatted(leading.variant())))
-                    .append('\n');
-            leading.instance()
-                    .forEach(call -> screen.append(Paragraph.labelled(
-                                    String.format(Locale.ROOT, "  %7.3f  %s", call.fromNanos() / 1e9, call.actor()),
-                                    INSTANCE_COLUMN,
-                                    call.text()))
-                            .append('\n'));
-            if (leading.conclusion() != null) {
-                screen.append(Paragraph.labelled("  in the end", INSTANCE_COLUMN, leading.conclusion()))
-                        .append('\n');
-            }
-            screen.append('\n');
-        }
+        comparison.instances().forEach(instance -> screen.append(instance(instance)));
         comparison.results().forEach(result -> screen.append(code(result.variant(), result.wrong(), result.code())));
         screen.append('\n');
         table(comparison).forEach(line -> screen.append(line).append('\n'));
         return screen.toString();
+    }
+
+    private String instance(AnomalyInstance instance) {
+        List<String> lines = new ArrayList<>();
+        Paragraph.wrap(instance.title() + ", in seconds from the fault", Paragraph.COLUMNS)
+                .forEach(line -> lines.add(style.strong(line)));
+        instance.calls()
+                .forEach(call -> lines.add(Paragraph.labelled(
+                        String.format(Locale.ROOT, "  %7.3f  %s", call.fromNanos() / 1e9, call.actor()),
+                        INSTANCE_COLUMN,
+                        call.text())));
+        if (instance.quorums() != null) {
+            lines.add(Paragraph.labelled(
+                    "  replicas", INSTANCE_COLUMN, instance.quorums().describe()));
+        }
+        if (instance.conclusion() != null) {
+            lines.add(Paragraph.labelled("  in the end", INSTANCE_COLUMN, instance.conclusion()));
+        }
+        if (!instance.rule().isEmpty()) {
+            lines.add(Paragraph.labelled("  it breaks the rule", INSTANCE_COLUMN, instance.rule()));
+        }
+        return String.join("\n", lines) + "\n\n";
     }
 
     /** Returns the name of a variant and its code, which is never wrapped. */

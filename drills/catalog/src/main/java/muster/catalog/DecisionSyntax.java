@@ -80,8 +80,13 @@ final class DecisionSyntax {
                             new Keyword.WithoutValue<>("above-zero", "A failover without a loss was luck.", true))),
             Optional.of(false));
 
+    private static final Field<Boolean> NEEDS = new Field<>(
+            "needs",
+            "Where the drills of this option run.",
+            new Choice<>("site", List.of(new Keyword.WithoutValue<>("cluster", "The lab cannot run them.", true))),
+            Optional.of(false));
     private static final Fields<DecisionOption> OPTION = new Fields<>(
-            List.of(USE, DRILLS, MEMBERS, TIMERS, FaultSyntax.COMMIT, VARIANT, GUARANTEE, DRAWBACK, RPO),
+            List.of(USE, DRILLS, NEEDS, MEMBERS, TIMERS, FaultSyntax.COMMIT, VARIANT, GUARANTEE, DRAWBACK, RPO),
             values -> Optional.of(new DecisionOption(
                     values.get(USE),
                     plain(values.get(DRILLS)),
@@ -92,7 +97,7 @@ final class DecisionSyntax {
                     values.get(DRAWBACK),
                     values.get(RPO),
                     values.get(VARIANT),
-                    false)));
+                    values.get(NEEDS))));
     private static final Field<List<LocatedValue<DecisionOption>>> OPTIONS =
             new Field<>("options", "The options that drills measure.", new ListShape<>("option", OPTION));
 

@@ -59,10 +59,12 @@ decisions:
     options:
       - use: the data of the last server to rebuild etcd
         drills: [k3s-quorum-loss-permanent]
+        needs: cluster
         guarantee: Keeps every write that this server had received.
         drawback: Needs a server with intact data, which may lack the last writes of the majority.
       - use: a snapshot to rebuild etcd
         drills: [k3s-snapshot-restore]
+        needs: cluster
         rpo: above-zero
         guarantee: Restores a consistent state from the snapshot and the server token, even if no server is left.
         drawback: Discards every write since the snapshot.
@@ -191,10 +193,12 @@ decisions:
         drawback: After a failure, writes stay down until that person acts.
       - use: Patroni
         drills: [patroni-switchover]
+        needs: cluster
         guarantee: Fails over automatically. A leader lock in etcd or Kubernetes permits one primary at a time.
         drawback: Needs a consensus store; by default the primary steps down when it cannot reach that store.
       - use: CloudNativePG
         drills: [cnpg-switchover]
+        needs: cluster
         guarantee: Fails over automatically, and moves the Kubernetes service to the new primary.
         drawback: Runs only in Kubernetes; no failover happens while the API or the operator is down.
   postgres-place:
@@ -207,6 +211,7 @@ decisions:
         drawback: More machines, which are installed and upgraded apart from the cluster.
       - use: pods for PostgreSQL
         drills: [k3s-node-loss]
+        needs: cluster
         guarantee: Needs no other machines, and is deployed like every other workload.
         drawback: The loss of one node can take the primary and an etcd member at once.
   own-program:

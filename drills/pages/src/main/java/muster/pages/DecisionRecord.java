@@ -97,7 +97,7 @@ final class DecisionRecord {
                     .toList();
         }
         if (findings.ofClientProgram()) {
-            return List.of(findings.sentence());
+            return List.of(findings.summary());
         }
         List<String> lines = new ArrayList<>();
         WriteCounts writeCounts = findings.writeCounts();

@@ -102,7 +102,7 @@ final class JunitFile {
         return new Case(
                 "run-ended-in-order",
                 null,
-                new Problem("incomplete", why, report.findings().sentence()));
+                new Problem("incomplete", why, report.findings().summary()));
     }
 
     private static @Nullable String interruption(Evidence evidence) {

@@ -52,6 +52,7 @@ public final class SharedPage {
                 new ReportView(
                         whole.title(),
                         whole.sentence(),
+                        whole.details(),
                         whole.outcome(),
                         whole.facts(),
                         whole.unrecovered(),

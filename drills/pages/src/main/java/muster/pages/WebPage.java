@@ -9,17 +9,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import muster.engine.call.Interval;
 import muster.engine.report.Report;
+import muster.engine.workload.QuorumSplit;
 import muster.engine.workload.VariantComparison;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.Template;
 import muster.pages.picture.GoodputPicture;
 import muster.pages.picture.InstancePicture;
 import muster.pages.picture.Picture;
+import muster.pages.picture.QuorumPicture;
 import muster.pages.picture.SpaceTimePicture;
 import muster.pages.picture.WitnessPicture;
 import muster.pages.view.Fact;
 import muster.pages.view.PageBlock.Figure;
 import muster.pages.view.ReportView;
+import muster.pages.view.VariantView;
 
 /**
  * Writes {@code report.html}, the report as a single file without scripts that needs no network. The file is also well-formed XML, so that
@@ -50,9 +53,7 @@ final class WebPage {
                 page,
                 Map.of(
                         "instancePicture",
-                        _ -> drawn(
-                                "instance",
-                                new InstancePicture(variants(report).leading().instance())::draw),
+                        context -> drawn((VariantView.Shown) context),
                         "goodputPicture",
                         _ -> drawn("goodput", goodput(report)::draw),
                         "html",
@@ -97,6 +98,12 @@ final class WebPage {
         return SCREENS.stream()
                 .map(screen -> figure(screen, picture.draw(screen.width(), "witness-" + screen.css())))
                 .collect(Collectors.joining());
+    }
+
+    private static String drawn(VariantView.Shown shown) {
+        QuorumSplit quorums = shown.instance().quorums();
+        return drawn(shown.id(), new InstancePicture(shown.instance().calls())::draw)
+                + (quorums == null ? "" : drawn(shown.id() + "-quorums", new QuorumPicture(quorums)::draw));
     }
 
     private static VariantComparison variants(Report report) {

@@ -136,7 +136,7 @@ public record BankInvariant() implements Check {
                         sum,
                         first.client(),
                         first.endpoint(),
-                        Quantities.moment(first.sentNanos()),
+                        Quantities.moment(evidence, first.sentNanos()),
                         half == null
                                 ? "no single transfer explains it"
                                 : "transfer %d of client %d (%s, %s) was %s"
@@ -146,7 +146,7 @@ public record BankInvariant() implements Check {
                                                 half.argument(),
                                                 outcome(half),
                                                 sum < 0 ? "debited but not credited" : "credited but not debited"));
-        return Verdict.Broken.ofCalls(measured, sentence, witness);
+        return Verdict.Broken.ofCalls(evidence, measured, sentence, witness);
     }
 
     /**

@@ -48,7 +48,7 @@ final class Baseline {
                         .formatted(
                                 what,
                                 gap.describe(),
-                                Quantities.moment(gap.window().fromNanos()),
+                                Quantities.moment(evidence, gap.window().fromNanos()),
                                 Quantities.length(limit)));
     }
 

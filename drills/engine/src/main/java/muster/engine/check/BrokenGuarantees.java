@@ -53,7 +53,7 @@ public record BrokenGuarantees(Set<Guarantee> named) implements Check {
                 .filter(kept -> kept.broken() > 0 && !named.contains(kept.guarantee()))
                 .findFirst();
         if (other.isPresent()) {
-            return SessionFigures.broken(other.get(), measured);
+            return SessionFigures.broken(evidence, other.get(), measured);
         }
         if (!idle.isEmpty()) {
             return new Verdict.Undecided(measured, "No read tested %s.".formatted(idle));

@@ -88,8 +88,8 @@ public record Elections(int atMost) implements Check, Check.Limit {
                                 leaderTerm.leader(),
                                 term,
                                 leaderTerm.term(),
-                                Quantities.moment(leaderTerm.fromNanos()),
-                                Quantities.moment(leaderTerm.toNanos())))
+                                Quantities.moment(evidence, leaderTerm.fromNanos()),
+                                Quantities.moment(evidence, leaderTerm.toNanos())))
                 .toList();
         if (elections > atMost) {
             return new Verdict.Broken(

@@ -40,7 +40,7 @@ public record ElementsPersist() implements Check {
                         Quantities.grouped(accounts.duplicated().size()));
         List<String> why = why(accounts);
         if (!why.isEmpty()) {
-            return witness(accounts).broken(measured, String.join(", ", why) + ".");
+            return witness(evidence, accounts).broken(measured, String.join(", ", why) + ".");
         }
         if (!evidence.readBack()) {
             return new Verdict.Undecided(measured, "The elements were not read back after recovery.");
@@ -98,8 +98,8 @@ public record ElementsPersist() implements Check {
         }
     }
 
-    private static WitnessLines witness(ElementAccounting accounts) {
-        WitnessLines lines = new WitnessLines();
+    private static WitnessLines witness(Evidence evidence, ElementAccounting accounts) {
+        WitnessLines lines = new WitnessLines(evidence);
         accounts.vanished().stream()
                 .limit(WitnessLines.MOST / 2)
                 .forEach(absence -> lines.calls(List.of(absence.insert(), absence.read())));

@@ -33,7 +33,7 @@ public record Linearizable() implements Check {
             case LinearizabilityResult.UnsupportedHistory unsupported ->
                 new Verdict.Undecided("not measured", unsupported.why() + ".");
             case LinearizabilityResult.Violated violated ->
-                Verdict.Broken.ofCalls("register " + violated.key(), violated.sentence(), violated.witness());
+                Verdict.Broken.ofCalls(evidence, "register " + violated.key(), violated.sentence(), violated.witness());
             case LinearizabilityResult.Linearizable linearizable ->
                 StoreOrder.violation(evidence).orElseGet(() -> holds(evidence, linearizable));
         };

@@ -95,7 +95,7 @@ public record LocalReadGap(Duration atMost) implements Check, Check.Limit {
                     .formatted(
                             member,
                             gap.describe(),
-                            Quantities.moment(gap.window().fromNanos())));
+                            Quantities.moment(evidence, gap.window().fromNanos())));
         } else if (gap.open() || gap.mostNanos() > atMost.toNanos()) {
             doubts.add("whether %s answered none for more than %s cannot be determined"
                     .formatted(member, Quantities.length(atMost)));

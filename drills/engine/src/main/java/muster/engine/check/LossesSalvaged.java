@@ -40,7 +40,7 @@ public record LossesSalvaged() implements Check {
                         .formatted(
                                 Quantities.grouped(accounting.diverged().size()), Quantities.grouped(missing.size()));
         if (!accounting.lost().isEmpty()) {
-            return new WitnessLines()
+            return new WitnessLines(evidence)
                     .writes(accounting.lost(), "and is in neither")
                     .broken(
                             measured,

@@ -51,7 +51,7 @@ public record LostWrites(long allowed) implements Check {
                 || !accounting.resurrected().isEmpty()
                 || !accounting.duplicated().isEmpty()
                 || !unexpected.isEmpty()) {
-            return witness(accounting, missing)
+            return witness(evidence, accounting, missing)
                     .rows(unexpected)
                     .broken(measured, why(accounting, missing, acknowledgedCount, unexpected.size()) + warned);
         }
@@ -116,8 +116,8 @@ public record LostWrites(long allowed) implements Check {
                                 warned == 1 ? "1 is" : Quantities.grouped(warned) + " are");
     }
 
-    private static WitnessLines witness(WriteAccounting accounting, OperationList missing) {
-        WitnessLines lines = new WitnessLines();
+    private static WitnessLines witness(Evidence evidence, WriteAccounting accounting, OperationList missing) {
+        WitnessLines lines = new WitnessLines(evidence);
         BitSet diverged = accounting.diverged().ids();
         list(lines, of(missing, diverged, false), "and is not in the store");
         list(lines, of(missing, diverged, true), "and existed only on the losing side");

@@ -2,6 +2,7 @@ package muster.engine.check;
 
 import muster.engine.call.Operation;
 import muster.engine.call.Outcome;
+import muster.engine.evidence.Evidence;
 
 /** Describes calls for people. */
 final class OperationText {
@@ -9,7 +10,7 @@ final class OperationText {
     private OperationText() {}
 
     /** Describes a call with its start and end: "client 4 read k3 at m1 from 5.013 s to 5.015 s: v17". */
-    static String call(Operation op) {
+    static String call(Evidence evidence, Operation op) {
         String asked = switch (op.kind()) {
             case READ -> "read %s".formatted(op.key());
             case LOCAL_READ -> "read %s locally".formatted(op.key());
@@ -35,13 +36,15 @@ final class OperationText {
                         op.client(),
                         asked,
                         op.endpoint(),
-                        Quantities.moment(op.sentNanos()),
-                        op.returnNanos() == Long.MAX_VALUE ? "unknown time" : Quantities.moment(op.returnNanos()),
+                        Quantities.moment(evidence, op.sentNanos()),
+                        op.returnNanos() == Long.MAX_VALUE
+                                ? "unknown time"
+                                : Quantities.moment(evidence, op.returnNanos()),
                         output);
     }
 
     /** Describes the response to a write: "write 17 of client 4 (k3 = v17) was acknowledged by m2 at 5.013 s". */
-    static String acknowledgement(Operation op) {
+    static String acknowledgement(Evidence evidence, Operation op) {
         String output = switch (op.settled()) {
             case Outcome.Acked acked -> op.late() == null ? "acknowledged" : "acknowledged late";
             case Outcome.AckedLocally acked -> "acknowledged with a warning";
@@ -57,6 +60,6 @@ final class OperationText {
                         op.argument(),
                         output,
                         op.endpoint(),
-                        Quantities.moment(late == null ? op.doneNanos() : late.doneNanos()));
+                        Quantities.moment(evidence, late == null ? op.doneNanos() : late.doneNanos()));
     }
 }

@@ -2,9 +2,13 @@ package muster.engine.check;
 
 import java.time.Duration;
 import java.util.Locale;
+import muster.engine.evidence.Evidence;
 
 /** Formats quantities for people, with unit and uncertainty. */
 public final class Quantities {
+
+    /** An interval may stand as one number if it is no wider than this part of its upper bound. */
+    public static final int SHARP_PARTS = 10;
 
     private static final double MILLI = 1e6;
     private static final double SECOND = 1e9;
@@ -37,9 +41,14 @@ public final class Quantities {
             return "at most " + length(mostNanos);
         }
         // The middle of a wide interval would be read as its value.
-        if (leastNanos < mostNanos / 2) {
+        if ((mostNanos - leastNanos) * SHARP_PARTS > mostNanos) {
             return "%s to %s".formatted(length(leastNanos), length(mostNanos));
         }
+        return aroundMiddle(leastNanos, mostNanos);
+    }
+
+    /** Formats two bounds as their middle and its uncertainty. */
+    public static String aroundMiddle(long leastNanos, long mostNanos) {
         double middle = (leastNanos + (double) mostNanos) / 2;
         double uncertainty = ((double) mostNanos - leastNanos) / 2;
         if (middle >= 0.9995 * SECOND) {
@@ -48,7 +57,12 @@ public final class Quantities {
         return "%s ± %s".formatted(length((long) middle), length((long) uncertainty));
     }
 
-    /** Formats a time since the run's time zero: {@code 5.013 s}. */
+    /** Formats a reading of the run's clock as every page shows it: counted from the fault. */
+    public static String moment(Evidence evidence, long atNanos) {
+        return moment(atNanos - evidence.zeroNanos());
+    }
+
+    /** Formats a time that counts from the fault already: {@code 5.013 s}. */
     public static String moment(long nanos) {
         return text("%.3f s", nanos / SECOND);
     }

@@ -41,11 +41,7 @@ public record RedundancyReturns() implements Check {
         }
         Event.RedundancyReached last = reached.getLast();
         long at = last.reached().toNanos();
-        // The phases of a report count from the injection, and the other checks from the start of the run.
-        String measured = "at " + Quantities.moment(at)
-                + evidence.faultWindow()
-                        .map(fault -> ", %s after the injection".formatted(Quantities.moment(at - fault.fromNanos())))
-                        .orElse("");
+        String measured = "at " + Quantities.moment(evidence, at);
         return IncompleteRun.judged(evidence, new Verdict.Holds(measured, "%s.".formatted(last.text())));
     }
 }

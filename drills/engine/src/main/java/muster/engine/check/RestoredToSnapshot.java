@@ -63,7 +63,7 @@ public record RestoredToSnapshot() implements Check {
                         Quantities.grouped(lost.size()),
                         Quantities.grouped((long) before.size() + since.size()));
         if (!lost.isEmpty() || !kept.isEmpty()) {
-            return new WitnessLines()
+            return new WitnessLines(evidence)
                     .writes(lost, "and is not in the store")
                     .writes(kept, "and is still in the store, although the snapshot is older")
                     .broken(measured, why(lost, kept));

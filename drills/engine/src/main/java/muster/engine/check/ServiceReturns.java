@@ -115,6 +115,7 @@ public record ServiceReturns(Set<String> excused) implements Check {
                             .formatted(problem, machine.get()));
         }
         return Verdict.Broken.ofCalls(
+                evidence,
                 unserved.size() == failed.size()
                         ? measured
                         : "%d of %s not served at the end"

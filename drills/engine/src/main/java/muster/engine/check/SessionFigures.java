@@ -53,9 +53,12 @@ final class SessionFigures {
                 : broken;
     }
 
-    static Verdict broken(GuaranteeResult kept, String measured) {
+    static Verdict broken(Evidence evidence, GuaranteeResult kept, String measured) {
         return Verdict.Broken.ofCalls(
-                measured, sentence(kept), Objects.requireNonNull(kept.first()).witness());
+                evidence,
+                measured,
+                sentence(kept),
+                Objects.requireNonNull(kept.first()).witness());
     }
 
     static Optional<CheckFigures> counts(Evidence evidence) {
@@ -69,10 +72,12 @@ final class SessionFigures {
                                         Quantities.grouped(kept.broken()),
                                         kept.first() == null
                                                 ? "–"
-                                                : Quantities.moment(kept.first()
-                                                        .witness()
-                                                        .getLast()
-                                                        .sentNanos())))
+                                                : Quantities.moment(
+                                                        evidence,
+                                                        kept.first()
+                                                                .witness()
+                                                                .getLast()
+                                                                .sentNanos())))
                                 .toList()));
     }
 

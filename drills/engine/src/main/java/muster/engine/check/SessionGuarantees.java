@@ -41,7 +41,7 @@ public record SessionGuarantees() implements Check {
         Optional<GuaranteeResult> broken =
                 all.stream().filter(kept -> kept.broken() > 0).findFirst();
         if (broken.isPresent()) {
-            return SessionFigures.broken(broken.get(), measured);
+            return SessionFigures.broken(evidence, broken.get(), measured);
         }
         String idle = all.stream()
                 .filter(kept -> kept.judged() == 0)

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class StaleSnapshots {
     /** The balances of one account over time. Version n is the balance after its first n transfers. */
     private static final class AccountVersions {
+
         private final LongIntMap lastVersionOfBalance = new LongIntMap(16);
         private int versions;
         private long balance;
@@ -66,7 +67,10 @@ final class StaleSnapshots {
     /** The epoch whose transfers are all known; 0 if there is none. */
     private long finalEpoch;
 
+    private final Evidence evidence;
+
     private StaleSnapshots(Evidence evidence) {
+        this.evidence = evidence;
         OperationList calls = evidence.calls();
         transfers = calls.where(index -> calls.kind(index) == Operation.Kind.TRANSFER && !calls.refused(index));
         applied = new AppliedTransfer[transfers.size()];
@@ -143,6 +147,7 @@ final class StaleSnapshots {
         Operation transfer = witness.getFirst();
         Operation snapshot = witness.getLast();
         return Optional.of(Verdict.Broken.ofCalls(
+                evidence,
                 "%s of %s stale"
                         .formatted(
                                 Quantities.grouped(stale), Quantities.count(snapshots.size(), "linearizable snapshot")),
@@ -150,7 +155,7 @@ final class StaleSnapshots {
                         .formatted(
                                 snapshot.client(),
                                 snapshot.endpoint(),
-                                Quantities.moment(snapshot.sentNanos()),
+                                Quantities.moment(evidence, snapshot.sentNanos()),
                                 transfer.id(),
                                 transfer.argument(),
                                 Quantities.length(snapshot.sentNanos() - transfer.returnNanos())),

@@ -82,7 +82,7 @@ public record StalenessBound(Duration atMost) implements Check {
                         Quantities.length(staleness.mostNanos()));
         if (staleness.mostNanos() > atMost.toNanos()) {
             Staleness.Stale worst = reads.get(reads.worst());
-            return Verdict.Broken.ofCalls(measured, sentence(worst), witness(worst));
+            return Verdict.Broken.ofCalls(evidence, measured, sentence(worst), witness(worst));
         }
         return IncompleteRun.judged(
                 evidence,

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreOrder {
     private static final int NONE = LongIntMap.NONE;
 
+    private final Evidence evidence;
     private final OperationList calls;
     /** For each call: the write whose value it wrote or read. A value that was written twice names none. */
     private final int[] writes;
@@ -33,7 +34,8 @@ final class StoreOrder {
     private final int[] bySending;
     private final int[] byReturn;
 
-    private StoreOrder(OperationList calls) {
+    private StoreOrder(Evidence evidence, OperationList calls) {
+        this.evidence = evidence;
         this.calls = calls;
         writes = writes(calls);
         bySending = IndexSort.of(calls.size(), calls::sentNanos);
@@ -45,7 +47,7 @@ final class StoreOrder {
         OperationList all = evidence.calls();
         OperationList calls = all.where(
                 index -> all.kind(index).onRegister() && !all.kind(index).local() && !all.refused(index));
-        StoreOrder order = new StoreOrder(calls);
+        StoreOrder order = new StoreOrder(evidence, calls);
         RecoveredWrites stored = evidence.state();
         Optional<Verdict> answered = order.sweep(
                 "the answers",
@@ -138,6 +140,6 @@ final class StoreOrder {
                 .distinct()
                 .mapToObj(calls::get)
                 .toList();
-        return Verdict.Broken.ofCalls("order of register " + first.key(), why, witness);
+        return Verdict.Broken.ofCalls(evidence, "order of register " + first.key(), why, witness);
     }
 }

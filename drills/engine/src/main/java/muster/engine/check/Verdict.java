@@ -3,6 +3,7 @@ package muster.engine.check;
 import java.util.List;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.call.Operation;
+import muster.engine.evidence.Evidence;
 
 /** The result of a check. A check that could not be evaluated never passes: it is {@link Undecided}. */
 public sealed interface Verdict {
@@ -34,8 +35,8 @@ public sealed interface Verdict {
         }
 
         /** Creates a verdict whose witness is these calls, each with its start and end. */
-        public static Broken ofCalls(String measured, String why, List<Operation> calls) {
-            return new WitnessLines().calls(calls).broken(measured, why);
+        public static Broken ofCalls(Evidence evidence, String measured, String why, List<Operation> calls) {
+            return new WitnessLines(evidence).calls(calls).broken(measured, why);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import muster.engine.call.Operation;
 import muster.engine.call.RecoveredWrite;
+import muster.engine.evidence.Evidence;
 
 /** Collects the lines of a witness together with the ids of the calls that they name. Not thread-safe. */
 final class WitnessLines {
@@ -14,10 +15,15 @@ final class WitnessLines {
 
     private final List<String> lines = new ArrayList<>();
     private final Set<Long> ids = new LinkedHashSet<>();
+    private final Evidence evidence;
+
+    WitnessLines(Evidence evidence) {
+        this.evidence = evidence;
+    }
 
     /** Adds each call with its start and end. */
     WitnessLines calls(List<Operation> calls) {
-        calls.forEach(call -> add(call, OperationText.call(call)));
+        calls.forEach(call -> add(call, OperationText.call(evidence, call)));
         return this;
     }
 
@@ -25,7 +31,7 @@ final class WitnessLines {
     WitnessLines writes(List<Operation> writes, String fate) {
         writes.stream()
                 .limit(MOST)
-                .forEach(write -> add(write, (OperationText.acknowledgement(write) + " " + fate).strip()));
+                .forEach(write -> add(write, (OperationText.acknowledgement(evidence, write) + " " + fate).strip()));
         return this;
     }
 

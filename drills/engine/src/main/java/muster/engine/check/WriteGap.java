@@ -13,6 +13,7 @@ import muster.engine.history.OperationList;
 /**
  * Limits the write outage: the longest time between two consecutive acknowledged writes of any clients, since the first fault. The result
  * is an interval (see {@link Gaps}), widened by Muster's own scheduling delays at its ends. A single acknowledged write ends the outage.
+ * Muster's own time does not count (see {@link OutageAccount}).
  *
  * <p>Undecided if the interval contains the limit, if scheduling delays were not measured, or if the cluster was not steady before the
  * fault (see {@link Baseline}). Also undecided if there were fewer than ten write attempts per length of the limit during the fault,
@@ -53,7 +54,7 @@ public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
             return new Verdict.Undecided(
                     "not measured", "Muster's own pauses were not measured, so a gap may be one of them.");
         }
-        Optional<Gap> gap = Gaps.longest(writes, evidence.judged(), evidence::stallNanosAt);
+        Optional<OutageAttribution.Attributed> gap = OutageAttribution.of(evidence);
         if (gap.isEmpty()) {
             return new Verdict.Undecided(
                     "not measured", "None of %s was acknowledged.".formatted(Quantities.count(writes.size(), "write")));
@@ -64,7 +65,9 @@ public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
                 Baseline.gap(evidence, writes, atMost.in(evidence), "write"));
     }
 
-    private Verdict evaluate(Evidence evidence, OperationList writes, Gap gap) {
+    private Verdict evaluate(Evidence evidence, OperationList writes, OutageAttribution.Attributed outage) {
+        Gap gap = outage.gap();
+        String own = outage.account().nanos(OutageAccount.Cause::ofMuster) > 0 ? ", without Muster's own time" : "";
         Duration limit = atMost.in(evidence);
         String measured = gap.describe();
         long early = Baseline.earlyNanos(evidence, gap);
@@ -77,15 +80,16 @@ public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
         if (gap.leastNanos() > limit.toNanos()) {
             return new Verdict.Broken(
                     measured,
-                    "No write was acknowledged for %s; %s was allowed.".formatted(measured, Quantities.length(limit)),
-                    Stream.concat(Stream.of(between(gap)), doneLast(evidence, gap).stream())
+                    "No write was acknowledged for %s; %s was allowed."
+                            .formatted(measured + own, Quantities.length(limit)),
+                    Stream.concat(Stream.of(between(evidence, gap)), doneLast(evidence, gap).stream())
                             .toList());
         }
         if (gap.open()) {
             return new Verdict.Undecided(
                     measured,
                     "No write was acknowledged after %s, until the load ended."
-                            .formatted(Quantities.moment(gap.window().fromNanos())));
+                            .formatted(Quantities.moment(evidence, gap.window().fromNanos())));
         }
         Optional<String> sparse = tooSparse(evidence, writes, limit);
         if (sparse.isPresent()) {
@@ -103,19 +107,20 @@ public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
         return new Verdict.Holds(
                 measured,
                 "The longest time between two acknowledged writes was %s; %s was allowed."
-                        .formatted(measured, Quantities.length(limit)));
+                        .formatted(measured + own, Quantities.length(limit)));
     }
 
-    private static String between(Gap gap) {
+    private static String between(Evidence evidence, Gap gap) {
         return "the last write before it was acknowledged at %s, %s"
                 .formatted(
-                        Quantities.moment(gap.window().fromNanos()),
+                        Quantities.moment(evidence, gap.window().fromNanos()),
                         gap.open()
                                 ? "and none after it"
                                 : "the first one after it, number %d, at %s"
                                         .formatted(
                                                 gap.first(),
-                                                Quantities.moment(gap.window().toNanos())));
+                                                Quantities.moment(
+                                                        evidence, gap.window().toNanos())));
     }
 
     /**
@@ -137,7 +142,7 @@ public record WriteGap(DurationLimit atMost) implements Check, Check.Limit {
                 .filter(each -> each.getKey() <= gap.window().toNanos())
                 .reduce((earlier, later) -> later)
                 .map(last -> "last step before it ended: %s, from %s on"
-                        .formatted(last.getValue(), Quantities.moment(last.getKey())));
+                        .formatted(last.getValue(), Quantities.moment(evidence, last.getKey())));
     }
 
     private static Optional<String> tooSparse(Evidence evidence, OperationList writes, Duration limit) {

@@ -47,7 +47,7 @@ public record WritesStop() implements Check {
         String during = "in %s with %s"
                 .formatted(Quantities.length(to - from), writeOutage.get().cause());
         if (!acknowledged.isEmpty()) {
-            return new WitnessLines()
+            return new WitnessLines(evidence)
                     .writes(acknowledged.stream().limit(NEEDED).toList(), "")
                     .broken(
                             measured,

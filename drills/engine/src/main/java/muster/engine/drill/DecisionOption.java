@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param drawback what it costs; empty if the drill does not say
  * @param mayLoseWrites true if it can lose acknowledged writes by design, so that a run without a loss was luck
  * @param variant the variant of the drill's workload that measures it; empty if the whole run does
- * @param onCluster true if only the drill that has this decision measures it, and that drill needs a cluster
+ * @param onCluster true if the lab cannot run the drills that measure it
  */
 public record DecisionOption(
         String name,

@@ -3,6 +3,8 @@ package muster.engine.drill;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.member.StoreKind;
 import muster.engine.shape.QuantityFormat;
@@ -23,6 +25,8 @@ public enum Observation {
 
     /** A practice, with the same load as an exam. */
     PRACTICE("practice", "A practice", 4, 40);
+
+    private static final Pattern RATE = Pattern.compile("(?m)^rate: ([1-9][0-9]{0,3})/s$");
 
     private static final Runbook RUNBOOK = new Runbook(
             "Read the inferred fault in the report.",
@@ -85,13 +89,36 @@ public enum Observation {
 
     /** Creates its drill with steps of its own, and other stores to observe. */
     public Drill drill(String name, List<Step> timeline, String store, List<String> secondaryStores) {
+        return drill(name, timeline, store, secondaryStores, callsPerSecond);
+    }
+
+    /** Creates its drill as {@link #text} describes it. */
+    public Drill described(String text, Duration length, String store, List<String> secondaryStores) {
+        Matcher rate = RATE.matcher(text);
+        return drill(
+                title,
+                List.of(new Step.Steady(length)),
+                store,
+                secondaryStores,
+                rate.find() ? Integer.parseInt(rate.group(1)) : callsPerSecond);
+    }
+
+    /** Returns what its run stores in place of a drill's file; without a rate, the run has the usual one. */
+    public static String text(Duration length, Optional<Integer> rate) {
+        return "# observed for %s\n%s"
+                .formatted(
+                        QuantityFormat.describe(length),
+                        rate.map("rate: %d/s\n"::formatted).orElse(""));
+    }
+
+    private Drill drill(String name, List<Step> timeline, String store, List<String> secondaryStores, int rate) {
         return new Drill(
                 id,
                 name,
                 "Any failure in this time is measured from a client's side.",
                 List.of("observation"),
                 store,
-                workload(),
+                workload(rate),
                 timeline,
                 List.of(),
                 RUNBOOK,
@@ -100,15 +127,15 @@ public enum Observation {
                 StoreKind.Needs.ANY);
     }
 
-    private LoadSettings workload() {
+    /** A closed loop has no rate, so a low one takes away the same share of its clients. */
+    private LoadSettings workload(int rate) {
         return switch (this) {
-            case OBSERVE, EXAM, PRACTICE ->
-                new LoadSettings(clients, callsPerSecond, 16, 50, 0, QuantityFormat.DEADLINE_LIMIT);
+            case OBSERVE, EXAM, PRACTICE -> new LoadSettings(clients, rate, 16, 50, 0, QuantityFormat.DEADLINE_LIMIT);
             case THROUGHPUT ->
                 new LoadSettings(
                         new InsertWorkload(new CallMix(16, 0, 0, 0)),
-                        clients,
-                        callsPerSecond,
+                        Math.clamp((long) clients * rate / OBSERVE.callsPerSecond, 1, clients),
+                        rate,
                         QuantityFormat.DEADLINE_LIMIT,
                         true);
         };

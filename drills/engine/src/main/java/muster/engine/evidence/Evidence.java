@@ -297,4 +297,9 @@ public record Evidence(
     public boolean readBack() {
         return !events(Event.ReadBack.class).isEmpty();
     }
+
+    /** The moment from which every time on a page counts: the start of the first fault, or of the run if it has none. */
+    public long zeroNanos() {
+        return disturbance().map(Interval::fromNanos).orElse(0L);
+    }
 }

@@ -1,5 +1,6 @@
 package muster.engine.report;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +31,14 @@ final class EarlierWording {
     static boolean hidesDoubt(Findings findings, Figure outage) {
         return findings.verdicts().stream().anyMatch(Findings.CheckResult::earlier)
                 && !findings.sentence().contains(outage.bounds());
+    }
+
+    static @Nullable String synchronousCommit(String settings) {
+        return Pattern.compile("synchronous_commit is (\\w+)")
+                .matcher(settings)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -31,9 +31,6 @@ public record Figure(
         Standing verdict,
         @Nullable String reason) {
 
-    /** An interval may stand as one number if it is no wider than this part of its upper bound. */
-    private static final int SHARP_PARTS = 10;
-
     /** The verdict of the check that judged a figure, or {@code MEASURED} if none did. An undecided figure is only a bound. */
     public enum Standing {
         MEASURED,
@@ -117,7 +114,7 @@ public record Figure(
 
     /** Returns the value as one number; empty if it is undecided or its interval is wide. */
     public Optional<Long> value() {
-        return decided() && most != null && (most - least) * SHARP_PARTS <= most
+        return decided() && most != null && (most - least) * Quantities.SHARP_PARTS <= most
                 ? Optional.of(least + (most - least) / 2)
                 : Optional.empty();
     }
@@ -131,9 +128,10 @@ public record Figure(
             return "%s (undecided: %s)".formatted(bounds(), reason);
         }
         if (count > 1) {
-            return bounds() + range();
+            return bounds() + range() + mark();
         }
-        return most == null || least == most || unit != Unit.NANOSECONDS ? bounds() : Quantities.between(least, most);
+        return (most == null || least == most || unit != Unit.NANOSECONDS ? bounds() : Quantities.between(least, most))
+                + mark();
     }
 
     /** Returns what follows the median of several runs, such as {@code " (1.02 s to 1.71 s in 3 runs)"}; empty for one run. */
@@ -149,7 +147,11 @@ public record Figure(
 
     /** Returns a text for a sentence or a narrow cell: {@code 1.12 s}, {@code 1.02 s to 1.71 s}, {@code at most 4.60 s (undecided)}. */
     public String brief() {
-        return decided() ? bounds() : bounds() + " (undecided)";
+        return bounds() + mark();
+    }
+
+    private String mark() {
+        return !decided() ? " (undecided)" : verdict == Standing.BROKEN ? " (broken)" : "";
     }
 
     /** Returns the value or its bounds alone. For an undecided figure, the caller must show {@link #reason()} beside it. */

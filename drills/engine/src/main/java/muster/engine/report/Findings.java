@@ -1,10 +1,12 @@
 package muster.engine.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Comparator;
 import java.util.List;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.call.Interval;
 import muster.engine.check.CheckFigures;
+import muster.engine.check.OutageAccount;
 import muster.engine.check.Verdict;
 import muster.engine.evidence.RunFacts;
 import muster.engine.json.SchemaName;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param schema {@link #SCHEMA}
  * @param exit 0 if all checks hold, 1 if one is broken, 2 if one is undecided, 3 if the run failed, 4 if a fault is not recovered, 129, 130
  *     or 143 if the run was interrupted and its faults recovered
- * @param sentence the headline: what the system gave up under stress
+ * @param sentence the headline: what the system gave up under stress, in one sentence of at most 20 words
  * @param facts what was known at the start
  * @param zeroNanos the time from which charts and phases count: the start of the first inject command, or of the inferred fault
  * @param endNanos the end of the run
@@ -41,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * @param doubts the problems of the evidence itself
  * @param program the kind of a workload with a client program; null for a load of reads and writes
  * @param variants the wrong and the right variants of the workload, side by side; null if it has none
+ * @param details what the headline has no room for, in whole sentences; null if there is nothing
+ * @param outage whose time the longest write outage was; null if no write was acknowledged
+ * @param twoLeaders what showed two leaders at once; null if nothing did
+ * @param load the load of the clients and of the machine; null in the report of an earlier version
+ * @param analysis the {@link #ANALYSIS} that wrote this report; null before the first
  */
 @SchemaName(Findings.SCHEMA)
 public record Findings(
@@ -62,16 +69,41 @@ public record Findings(
         List<Lane> lanes,
         List<Traffic> traffic,
         @Nullable MeasuredThroughput throughput,
-        List<Round> rounds,
+        List<PromotionRound> rounds,
         @JsonProperty("beside") List<SecondaryFindings> secondary,
         @JsonProperty("story") List<TimelineEntry> timeline,
         @JsonProperty("unhealed") List<String> unrecovered,
         List<String> doubts,
         @Nullable String program,
-        @Nullable VariantComparison variants) {
+        @Nullable VariantComparison variants,
+        @Nullable String details,
+        @Nullable OutageAccount outage,
+        @Nullable TwoLeaders twoLeaders,
+        @Nullable RunLoad load,
+        @Nullable Integer analysis) {
+    /** Raise this when the same evidence gives other figures or verdicts, so that stored reports are rebuilt. */
+    public static final int ANALYSIS = 1;
 
     /** The name and version of this record's format. */
     public static final String SCHEMA = "muster.report/1";
+
+    /** True if an earlier analysis wrote this report. */
+    public boolean outdated() {
+        return analysis == null || analysis < ANALYSIS;
+    }
+
+    /** Returns the headline with its details, for a page that quotes it without the verdicts. */
+    public String summary() {
+        return details == null ? sentence : sentence + " " + details;
+    }
+
+    /** Returns the phases in the order in which they began, followed by those that were not observed. */
+    public List<Phase> phasesByTime() {
+        return phases.stream()
+                .sorted(Comparator.comparingLong(phase ->
+                        phase.at() == null ? Long.MAX_VALUE : phase.at().fromNanos()))
+                .toList();
+    }
 
     /** True if a client program made the calls, so that the figures of reads and writes say nothing. */
     public boolean ofClientProgram() {
@@ -308,24 +340,6 @@ public record Findings(
      *     (does not answer), {@code garbled}
      */
     public record RolePeriod(long fromNanos, long toNanos, String state, long term) {}
-
-    /**
-     * One of several promotions in a run.
-     *
-     * @param settings the settings of the primary before the promotion, as reported by the server
-     * @param promoted the promoted member
-     * @param acknowledged the number of writes acknowledged between the previous promotion and this one
-     * @param missing how many of them the store does not have
-     * @param medianNanos the median latency of an acknowledged write under those settings; -1 if there is none
-     * @param afterOrderNanos the time from the start of the promotion to the first acknowledged write; -1 if there is none
-     */
-    public record Round(
-            String settings,
-            String promoted,
-            long acknowledged,
-            long missing,
-            long medianNanos,
-            long afterOrderNanos) {}
 
     /**
      * The results of a secondary store.

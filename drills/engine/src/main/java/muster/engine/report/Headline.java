@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Gap;
 import muster.engine.check.IncompleteRun;
+import muster.engine.check.OutageAccount;
 import muster.engine.check.Quantities;
-import muster.engine.check.QuorumLoss;
+import muster.engine.check.Sentences;
 import muster.engine.check.ServiceReturns;
 import muster.engine.check.WriteAccounting;
 import muster.engine.drill.Observation;
@@ -17,50 +18,72 @@ import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
 import muster.engine.member.Terminology;
 
-/** Summarizes in one sentence what the system gave up under stress: the worst result first, then the cost, then what is undecided. */
-final class Headline {
-
-    private Headline() {}
-
-    static String of(
-            Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounting) {
-        return qualified(main(evidence, verdicts, outage, accounting), evidence, verdicts);
+/**
+ * Says what the system gave up under stress: the worst result first, then the cost, then what is broken or undecided.
+ *
+ * @param sentence one sentence of at most {@link Sentences#HEADLINE_WORDS} words. For a load of reads and writes it names no member, so that
+ *     the runbook of another cluster can quote it
+ * @param details the rest; may be empty
+ */
+record Headline(String sentence, String details) {
+    static Headline of(
+            Evidence evidence,
+            List<Findings.CheckResult> verdicts,
+            Outage outage,
+            WriteAccounting accounting,
+            Optional<MeasuredThroughput> throughput) {
+        String result = missedFault(evidence).orElseGet(() -> result(evidence, verdicts, outage, accounting));
+        return qualified(throughput.map(measured -> measured.sentence() + " ").orElse("") + result, evidence, verdicts);
     }
 
     /**
      * Returns the headline of a run with a client program.
      *
-     * @param own the program's own sentence; without one, the worst verdict explains the run
+     * @param own the program's own sentences; without any, the worst verdict explains the run
      */
-    static String ofProgram(Evidence evidence, List<Findings.CheckResult> verdicts, Optional<String> own) {
+    static Headline ofProgram(Evidence evidence, List<Findings.CheckResult> verdicts, Optional<String> own) {
         String main = missedFault(evidence)
                 .or(() -> own)
                 .or(() -> Stream.of(VerdictKind.BROKEN, VerdictKind.HOLDS, VerdictKind.UNDECIDED)
-                        .flatMap(verdict -> verdicts.stream().filter(judged -> judged.verdict() == verdict))
+                        .flatMap(verdict -> with(verdict, verdicts))
                         .map(Findings.CheckResult::why)
                         .findFirst())
                 .orElse("Nothing was checked.");
         return qualified(main, evidence, verdicts);
     }
 
-    private static String qualified(String result, Evidence evidence, List<Findings.CheckResult> verdicts) {
+    private static Headline qualified(String result, Evidence evidence, List<Findings.CheckResult> verdicts) {
         // A short outage is no comfort if the store never came back.
-        String main = verdicts.stream()
-                .filter(judged -> judged.check().equals(ServiceReturns.ID) && judged.verdict() == VerdictKind.BROKEN)
-                .map(Findings.CheckResult::why)
-                .filter(why -> !why.equals(result))
-                .findFirst()
-                .map(why -> result + " " + why)
-                .orElse(result);
+        String main = result
+                + find(ServiceReturns.ID, VerdictKind.BROKEN, verdicts)
+                        .map(Findings.CheckResult::why)
+                        .filter(why -> !why.equals(result))
+                        .map(why -> " " + why)
+                        .orElse("");
         Optional<String> cut = IncompleteRun.why(evidence);
         if (cut.isPresent()) {
-            return "%s. Until then: %s".formatted(capital(cut.get()), main);
+            return split(
+                    "%s. Until then: %s".formatted(Sentences.capital(cut.get()), main),
+                    "The run did not reach its end.");
         }
-        String undecided = verdicts.stream()
-                .filter(judged -> judged.verdict() == VerdictKind.UNDECIDED)
+        String undecided = with(VerdictKind.UNDECIDED, verdicts)
                 .map(Findings.CheckResult::check)
                 .collect(Collectors.joining(", "));
-        return undecided.isEmpty() ? main : "%s Undecided: %s.".formatted(main, undecided);
+        return split(
+                undecided.isEmpty() ? main : "%s Undecided: %s.".formatted(main, undecided),
+                Stream.of(VerdictKind.BROKEN, VerdictKind.UNDECIDED)
+                        .flatMap(verdict -> with(verdict, verdicts))
+                        .findFirst()
+                        .map(worst -> "The check %s is %s.".formatted(worst.check(), worst.verdict()))
+                        .orElse("Every check holds."));
+    }
+
+    /** @param plain the headline if the text begins with a long sentence, as one that quotes a program may */
+    private static Headline split(String text, String plain) {
+        String first = Sentences.first(text);
+        return Sentences.beginsWithHeadline(text)
+                ? new Headline(first, text.substring(first.length()).strip())
+                : new Headline(plain, text);
     }
 
     private static Optional<String> missedFault(Evidence evidence) {
@@ -73,114 +96,103 @@ final class Headline {
                 : Optional.empty();
     }
 
-    private static String main(
+    private static String result(
             Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, WriteAccounting accounting) {
-        Optional<String> missed = missedFault(evidence);
-        if (missed.isPresent()) {
-            return missed.get();
-        }
         if (outage.gap().isEmpty()) {
             return outage.writes() == 0
                     ? "Nothing was measured: no write was attempted."
                     : "No write was acknowledged: all of %s failed."
                             .formatted(Quantities.count(outage.writes(), "write"));
         }
-        Optional<Findings.CheckResult> inconsistent = verdicts.stream()
-                .filter(judged -> judged.check().equals("linearizable") && judged.verdict() == VerdictKind.BROKEN)
-                .findFirst();
-        String cost = cost(evidence, verdicts, outage, outage.gap().get());
-        if (inconsistent.isPresent()) {
-            return "%s The history is not linearizable. %s; %s."
-                    .formatted(inconsistent.get().why(), cost, survival(evidence, verdicts, accounting));
+        Optional<String> doubt = RunFigures.outageDoubt(verdicts)
+                .filter(_ -> !outage.gap().get().open()
+                        && IncompleteRun.why(evidence).isEmpty());
+        String cost = doubt.isPresent()
+                ? "writes paused for at most %s (undecided)"
+                        .formatted(Quantities.length(outage.gap().get().mostNanos()))
+                : cost(evidence, outage)
+                        + (find(RunFigures.WRITE_GAP, VerdictKind.BROKEN, verdicts)
+                                        .isPresent()
+                                ? " (broken)"
+                                : "");
+        List<String> sentences = new ArrayList<>();
+        find("linearizable", VerdictKind.BROKEN, verdicts)
+                .ifPresent(broken -> sentences.add("The history is not linearizable. " + broken.why()));
+        if (accounting.missing().isEmpty()) {
+            sentences.add(joined(
+                    cost,
+                    accounting.readBack()
+                            ? "every acknowledged write survived"
+                            : "whether every acknowledged write survived was not checked"));
+        } else {
+            sentences.add(joined(missing(verdicts, accounting), cost));
         }
-        if (!accounting.missing().isEmpty()) {
-            return "%s. %s.".formatted(capital(missing(evidence, verdicts, accounting)), cost);
-        }
-        return "%s; %s.".formatted(cost, survival(evidence, verdicts, accounting));
-    }
-
-    private static String cost(Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage, Gap gap) {
-        Optional<String> doubt = RunFigures.outageDoubt(verdicts);
-        if (doubt.isPresent() && !gap.open() && IncompleteRun.why(evidence).isEmpty()) {
-            Figure paused = Figure.between(Figure.Unit.NANOSECONDS, gap.leastNanos(), gap.mostNanos());
-            return "Writes paused for " + paused.undecided(doubt.get()).text();
-        }
-        if (!outage.noticeable()) {
-            return (gap.mostNanos() > outage.jitter().toNanos()
-                            ? "Writes paused for at most %s"
-                            : "Writes continued (longest pause %s)")
-                    .formatted(Quantities.length(gap.mostNanos()));
-        }
-        if (gap.open()) {
-            return "Writes stopped at %s and had not returned %s later, when the load ended"
-                    .formatted(Quantities.moment(gap.window().fromNanos()), Quantities.length(gap.leastNanos()));
-        }
-        String stopped = Terminology.of(evidence.facts().store()).stopped();
-        return QuorumLoss.of(evidence)
-                .filter(loss -> gap.window().fromNanos() < loss.window().toNanos()
-                        && gap.window().toNanos() > loss.window().toNanos())
-                .map(loss -> "For %s %s: as long as %d of %d members were down, and %s more"
-                        .formatted(
-                                outage.length(),
-                                stopped,
-                                loss.dead().size(),
-                                evidence.facts().members().size(),
-                                Quantities.length(
-                                        gap.window().toNanos() - loss.window().toNanos())))
-                .orElseGet(() -> Promotions.first(evidence, gap.window().fromNanos())
-                        .filter(promotion -> promotion.atNanos() < gap.window().toNanos())
-                        .map(promotion -> split(outage, gap, promotion))
-                        .orElseGet(() -> "For %s %s".formatted(outage.length(), stopped)));
-    }
-
-    /**
-     * Describes an outage with a promotion by the drill. The time before the promotion is the drill's own wait, and not time that the store
-     * needed.
-     */
-    private static String split(Outage outage, Gap gap, Promotions.PromotionStart promotion) {
-        return "%s after the promotion of %s began, writes resumed; with the wait before it, the outage lasted %s"
-                .formatted(
-                        Quantities.length(gap.window().toNanos() - promotion.atNanos()),
-                        promotion.member(),
-                        outage.length());
-    }
-
-    private static String survival(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounting) {
-        if (!accounting.readBack()) {
-            return "whether every acknowledged write survived was not checked";
-        }
-        return accounting.missing().isEmpty()
-                ? "every acknowledged write survived"
-                : missing(evidence, verdicts, accounting);
-    }
-
-    private static String missing(Evidence evidence, List<Findings.CheckResult> verdicts, WriteAccounting accounting) {
-        List<String> parts = new ArrayList<>();
+        doubt.ifPresent(why -> sentences.add(Sentences.capital(why) + "."));
         if (!accounting.diverged().isEmpty()) {
-            parts.add("%s existed only on the losing side, salvaged to %s"
+            sentences.add("What was discarded existed only on the losing side, and is salvaged to %s."
+                    .formatted(evidence.events(Event.Salvaged.class).stream()
+                            .map(Event.Salvaged::file)
+                            .distinct()
+                            .collect(Collectors.joining(", "))));
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String joined(String first, String second) {
+        String both = "%s; %s.".formatted(Sentences.capital(first), second);
+        return Sentences.beginsWithHeadline(both)
+                ? both
+                : "%s. %s.".formatted(Sentences.capital(first), Sentences.capital(second));
+    }
+
+    private static String cost(Evidence evidence, Outage outage) {
+        Gap gap = outage.gap().orElseThrow();
+        if (gap.open()) {
+            return "writes stopped at %s and had not returned %s later, when the load ended"
                     .formatted(
-                            Quantities.count(accounting.diverged().size(), "acknowledged write"),
-                            evidence.events(Event.Salvaged.class).stream()
-                                    .map(Event.Salvaged::file)
-                                    .distinct()
-                                    .collect(Collectors.joining(", "))));
+                            Quantities.moment(evidence, gap.window().fromNanos()), Quantities.length(gap.leastNanos()));
         }
-        if (!accounting.lost().isEmpty()) {
-            // Writes that a restore had to discard do not count as lost if the check of the restore holds.
-            boolean restored = verdicts.stream()
-                    .anyMatch(judged ->
-                            judged.check().equals("restored-to-snapshot") && judged.verdict() == VerdictKind.HOLDS);
-            parts.add(countWithVerb(accounting.lost().size(), "acknowledged write")
-                    + (restored ? " discarded by the restore" : " lost"));
+        OutageAccount account = outage.account().orElseThrow();
+        String own = RunFigures.storePart(account).bounds();
+        String stopped = Terminology.of(evidence.facts().store()).stopped();
+        if (account.until() != OutageAccount.Until.ITSELF) {
+            return "%s until the %s and %s more".formatted(stopped, account.until(), own);
         }
-        return String.join("; ", parts);
+        if (outage.noticeable()) {
+            return "for %s %s".formatted(own, stopped);
+        }
+        return (gap.mostNanos() > outage.jitter().toNanos()
+                        ? "writes paused for %s"
+                        : "writes continued (longest pause %s)")
+                .formatted(own);
     }
 
-    private static String countWithVerb(long number, String what) {
-        return "%s %s".formatted(Quantities.count(number, what), number == 1 ? "was" : "were");
+    private static String missing(List<Findings.CheckResult> verdicts, WriteAccounting accounting) {
+        int lost = accounting.lost().size();
+        int diverged = accounting.diverged().size();
+        // Writes that a restore had to discard do not count as lost if the check of the restore holds.
+        String fate = find("restored-to-snapshot", VerdictKind.HOLDS, verdicts).isPresent()
+                ? " discarded by the restore"
+                : " lost";
+        return lost == 0
+                ? writesWere(diverged) + " discarded"
+                : writesWere(lost)
+                        + fate
+                        + (diverged == 0 ? "" : " and %s discarded".formatted(Quantities.grouped(diverged)));
     }
 
-    private static String capital(String text) {
-        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    private static String writesWere(long number) {
+        return Quantities.count(number, "acknowledged write") + (number == 1 ? " was" : " were");
+    }
+
+    private static Stream<Findings.CheckResult> with(VerdictKind verdict, List<Findings.CheckResult> verdicts) {
+        return verdicts.stream().filter(judged -> judged.verdict() == verdict);
+    }
+
+    private static Optional<Findings.CheckResult> find(
+            String check, VerdictKind verdict, List<Findings.CheckResult> verdicts) {
+        return with(verdict, verdicts)
+                .filter(judged -> judged.check().equals(check))
+                .findFirst();
     }
 }

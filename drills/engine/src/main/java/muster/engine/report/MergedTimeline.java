@@ -134,7 +134,15 @@ final class MergedTimeline {
         if (outage.noticeable()) {
             Gap gap = outage.gap().orElseThrow();
             long from = gap.window().fromNanos();
-            at(from, store, "write outage begins: no member acknowledges a write for %s".formatted(outage.length()));
+            at(
+                    from,
+                    store,
+                    "write outage begins: no member acknowledges a write for %s"
+                            .formatted(Figure.between(
+                                            Figure.Unit.NANOSECONDS,
+                                            gap.leastNanos(),
+                                            gap.open() ? null : gap.mostNanos())
+                                    .bounds()));
             if (!gap.open()) {
                 add(gap.ended(), store, "write outage ends");
             }

@@ -3,8 +3,8 @@ package muster.engine.report;
 import java.time.Duration;
 import java.util.Optional;
 import muster.engine.check.Gap;
-import muster.engine.check.Gaps;
-import muster.engine.check.Quantities;
+import muster.engine.check.OutageAccount;
+import muster.engine.check.OutageAttribution;
 import muster.engine.evidence.Evidence;
 import muster.engine.history.OperationList;
 
@@ -13,31 +13,25 @@ import muster.engine.history.OperationList;
  *
  * @param writes the number of attempted writes
  * @param gap that time; empty if no write was acknowledged
+ * @param account whose time it was; empty if no write was acknowledged
  * @param jitter a shorter time cannot be distinguished from ordinary jitter
  */
-record Outage(long writes, Optional<Gap> gap, Duration jitter) {
+record Outage(long writes, Optional<Gap> gap, Optional<OutageAccount> account, Duration jitter) {
 
     static Outage of(Evidence evidence) {
         OperationList calls = evidence.calls();
         OperationList writes = calls.where(calls::mutates);
         Duration jitter = evidence.facts().prediction().shortestOutage();
-        return new Outage(writes.size(), Gaps.longest(writes, evidence.judged(), evidence::stallNanosAt), jitter);
+        Optional<OutageAttribution.Attributed> found = OutageAttribution.of(evidence);
+        return new Outage(
+                writes.size(),
+                found.map(OutageAttribution.Attributed::gap),
+                found.map(OutageAttribution.Attributed::account),
+                jitter);
     }
 
     /** True if the outage is longer than ordinary jitter. */
     boolean noticeable() {
         return gap.isPresent() && (gap.get().open() || gap.get().leastNanos() > jitter.toNanos());
-    }
-
-    /** Describes the length: as one number if the uncertainty is small, otherwise as two. */
-    String length() {
-        Gap known = gap.orElseThrow();
-        if (known.open()) {
-            return "more than " + Quantities.length(known.leastNanos());
-        }
-        long uncertainty = known.mostNanos() - known.leastNanos();
-        return uncertainty * 10 <= known.mostNanos()
-                ? Quantities.length(known.leastNanos() + uncertainty / 2)
-                : "%s to %s".formatted(Quantities.length(known.leastNanos()), Quantities.length(known.mostNanos()));
     }
 }

@@ -2,14 +2,19 @@ package muster.engine.report;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import muster.engine.check.WriteAccounting;
+import muster.engine.drill.Drill;
+import muster.engine.drill.Step;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
 import muster.engine.evidence.JournalEntry;
+import muster.engine.fault.ChangedSettings;
 import muster.engine.history.OperationList;
+import org.jspecify.annotations.Nullable;
 
 /** Creates a table of a run's promotions: the settings, the lost writes, and the latency of writes before each promotion. */
 final class PromotionTable {
@@ -20,6 +25,7 @@ final class PromotionTable {
     private final OperationList wrote;
     private final BitSet missing;
     private String settings = "unchanged";
+    private @Nullable String synchronousCommit;
     private long sinceNanos;
 
     private PromotionTable(Evidence evidence, WriteAccounting accounting) {
@@ -30,16 +36,24 @@ final class PromotionTable {
     }
 
     /** Returns the rows; none if the drill started fewer than two promotions, because a single one is covered by the rest of the report. */
-    static List<Findings.Round> of(Evidence evidence, WriteAccounting accounting) {
-        List<Findings.Round> rounds = new PromotionTable(evidence, accounting).rounds();
+    static List<PromotionRound> of(Drill drill, Evidence evidence, WriteAccounting accounting) {
+        List<PromotionRound> rounds =
+                new PromotionTable(evidence, accounting).rounds(drill.injects().iterator());
         return rounds.size() > 1 ? rounds : List.of();
     }
 
-    private List<Findings.Round> rounds() {
-        List<Findings.Round> rounds = new ArrayList<>();
+    private List<PromotionRound> rounds(Iterator<Step.Inject> injects) {
+        List<PromotionRound> rounds = new ArrayList<>();
         long last = 0;
         long broken = 0;
         for (JournalEntry entry : evidence.journal()) {
+            if (entry.event() instanceof Event.StepStarted step
+                    && step.name().equals("inject")
+                    && injects.hasNext()
+                    && injects.next().fault() instanceof ChangedSettings changed
+                    && !changed.synchronousCommit().isEmpty()) {
+                synchronousCommit = changed.synchronousCommit();
+            }
             if (entry.event() instanceof Event.FaultVerified verified
                     && fault(verified.injection()).equals(SETTINGS)) {
                 settings = verified.evidence();
@@ -66,7 +80,7 @@ final class PromotionTable {
                 .orElse("");
     }
 
-    private Findings.Round round(String member, long lastNanos, long brokenNanos, long orderedNanos) {
+    private PromotionRound round(String member, long lastNanos, long brokenNanos, long orderedNanos) {
         OperationList acknowledgedWrites =
                 wrote.where(index -> wrote.returnNanos(index) > lastNanos && wrote.returnNanos(index) <= orderedNanos);
         long gone = acknowledgedWrites
@@ -82,12 +96,13 @@ final class PromotionTable {
                 .filter(index -> wrote.sentNanos(index) > brokenNanos && wrote.returnNanos(index) > orderedNanos)
                 .mapToLong(index -> wrote.returnNanos(index) - orderedNanos)
                 .min();
-        return new Findings.Round(
+        return new PromotionRound(
                 settings,
                 member,
                 acknowledgedWrites.size(),
                 gone,
                 latencies.length == 0 ? -1 : latencies[latencies.length / 2],
-                first.orElse(-1));
+                first.orElse(-1),
+                synchronousCommit);
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import muster.engine.call.Interval;
 import muster.engine.check.Check;
 import muster.engine.check.CheckFigures;
@@ -23,7 +24,9 @@ import muster.engine.check.WriteAccounting;
 import muster.engine.check.WriteGap;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
+import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
+import muster.engine.evidence.JournalEntry;
 import muster.engine.history.OperationList;
 import muster.engine.member.StatusSample;
 import muster.engine.workload.ComparedWorkload;
@@ -65,10 +68,10 @@ public final class Reporter {
         Outage outage = Outage.of(evidence);
         List<String> unrecovered = UnrecoveredFaults.remedies(evidence, closedFaults);
         Optional<MeasuredThroughput> throughput = MeasuredThroughput.of(drill.load(), evidence);
-        String headline = drill.program()
+        Headline headline = drill.program()
                 .map(program -> Headline.ofProgram(
                         evidence, verdicts, attempt(() -> program.headline(evidence), _ -> Optional.empty())))
-                .orElseGet(() -> Headline.of(evidence, verdicts, outage, accounting));
+                .orElseGet(() -> Headline.of(evidence, verdicts, outage, accounting, throughput));
         // If this fails, the verdicts of the same comparison say why.
         Optional<VariantComparison> variants = drill.workload() instanceof ComparedWorkload compared
                 ? attempt(() -> Optional.of(VariantComparison.of(compared, evidence)), _ -> Optional.empty())
@@ -78,7 +81,7 @@ public final class Reporter {
         Findings findings = new Findings(
                 Findings.SCHEMA,
                 ExitCode.of(evidence, verdicts, unrecovered),
-                throughput.map(measured -> headline + " " + measured.sentence()).orElse(headline),
+                headline.sentence(),
                 evidence.facts(),
                 fault.map(Interval::fromNanos).orElse(0L),
                 endNanos(evidence),
@@ -94,13 +97,19 @@ public final class Reporter {
                 MemberLanes.of(evidence),
                 TrafficTable.of(evidence),
                 throughput.orElse(null),
-                PromotionTable.of(evidence, accounting),
+                PromotionTable.of(drill, evidence, accounting),
                 SecondaryResults.of(evidence),
                 MergedTimeline.of(evidence, fault.map(Interval::fromNanos).orElse(0L)),
                 unrecovered,
-                evidence.doubts(),
+                Stream.concat(evidence.doubts().stream(), unsteadyStart(evidence).stream())
+                        .toList(),
                 drill.program().map(Workload::kind).orElse(null),
-                variants.orElse(null));
+                variants.orElse(null),
+                headline.details().isEmpty() ? null : headline.details(),
+                outage.account().orElse(null),
+                TwoLeaders.of(evidence, accounting).orElse(null),
+                RunLoad.of(drill.load(), evidence),
+                Findings.ANALYSIS);
         return new Report(drill, evidence, findings);
     }
 
@@ -191,5 +200,19 @@ public final class Reporter {
                                 .orElse(0))
                 .max()
                 .orElse(0);
+    }
+
+    private static Optional<String> unsteadyStart(Evidence evidence) {
+        long fault = evidence.zeroNanos();
+        return evidence.journal().stream()
+                .filter(entry -> entry.atNanos() <= fault)
+                .map(JournalEntry::event)
+                .filter(Event.StepEnded.class::isInstance)
+                .map(Event.StepEnded.class::cast)
+                .reduce((_, later) -> later)
+                .filter(step -> step.doubt() != null)
+                .map(step ->
+                        "The step before the fault was not steady (%s), so the fault may not be the cause of all that followed."
+                                .formatted(step.text()));
     }
 }

@@ -2,11 +2,14 @@ package muster.engine.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.call.Interval;
 import muster.engine.check.FaultEffective;
-import muster.engine.member.Prediction;
+import muster.engine.check.OutageAccount;
+import muster.engine.check.Quantities;
 import muster.engine.report.Figure.Unit;
 import muster.engine.report.Findings.CheckResult;
 
@@ -28,7 +31,7 @@ public record RunFigures(Findings findings) {
     public static final String REDUNDANCY = "full redundancy";
 
     static final String FIRST_WRITE = "first acknowledged write";
-    private static final String WRITE_GAP = "write-gap";
+    static final String WRITE_GAP = "write-gap";
     private static final String REDUNDANCY_RETURNS = "redundancy-returns";
 
     private static final int LAST_JUDGED_EXIT = 2;
@@ -38,9 +41,62 @@ public record RunFigures(Findings findings) {
         return findings.exit() <= LAST_JUDGED_EXIT && ineffective().isEmpty();
     }
 
-    /** Returns the longest time without an acknowledged write. */
+    /** Returns the longest time without an acknowledged write: the fault's and the store's, without Muster's own. */
     public Optional<Figure> writeOutage() {
-        return outage("writes", WRITE_GAP);
+        OutageAccount account = findings.outage();
+        return account == null
+                ? outage("writes", WRITE_GAP)
+                : outage(
+                        "writes",
+                        WRITE_GAP,
+                        _ -> Figure.between(Unit.NANOSECONDS, account.leastNanos(), account.mostNanos()));
+    }
+
+    /** Returns the step for which writes waited. An undecided outage is not divided, so it has none. */
+    public OutageAccount.Until until() {
+        OutageAccount account = findings.outage();
+        return account == null || writeOutage().filter(Figure::decided).isEmpty()
+                ? OutageAccount.Until.ITSELF
+                : account.until();
+    }
+
+    /** Returns the store's part of the write outage, with the verdict on the whole. */
+    public Optional<Figure> storeOutage() {
+        return until() == OutageAccount.Until.ITSELF
+                ? writeOutage()
+                : Optional.ofNullable(findings.outage()).map(account -> timed(storePart(account), WRITE_GAP));
+    }
+
+    static Figure storePart(OutageAccount account) {
+        return Figure.between(Unit.NANOSECONDS, account.storeLeastNanos(), account.storeMostNanos());
+    }
+
+    /** Returns the time without a write that has some causes; empty if there was none. */
+    public Optional<Figure> outageOf(Predicate<OutageAccount.Cause> causes) {
+        return Optional.ofNullable(findings.outage())
+                .map(account -> account.nanos(causes))
+                .filter(nanos -> nanos > 0)
+                .flatMap(RunFigures::time);
+    }
+
+    /** Returns the length of one stretch as every page states it. */
+    public String length(OutageAccount.Stretch stretch) {
+        return storeOutage()
+                .filter(_ -> stretch.cause() == OutageAccount.Cause.STORE)
+                .map(Figure::brief)
+                .orElse(Quantities.length(stretch.time().widthNanos()));
+    }
+
+    /** Returns how an outage that waited for a step divides, such as {@code until promotion + 234 ms}; empty for any other. */
+    public Optional<String> division() {
+        return storeOutage()
+                .filter(_ -> until() != OutageAccount.Until.ITSELF)
+                .map(own -> until().describe(own.brief()));
+    }
+
+    /** True if the load of Muster's machine lengthened the times of this run. */
+    public boolean busyMachine() {
+        return findings.load() != null && findings.load().busyMachine();
     }
 
     /** Returns the longest time without an acknowledged read, not counting reads that may be stale. */
@@ -53,25 +109,9 @@ public record RunFigures(Findings findings) {
         return reached(PROMOTION).map(at -> timed(Figure.exactly(Unit.NANOSECONDS, at.fromNanos()), ""));
     }
 
-    /** Returns the time from the start of the promotion to the first acknowledged write; empty if writes did not wait for it. */
-    public Optional<Figure> afterPromotion() {
-        return reached(PROMOTION)
-                .flatMap(ordered -> reached(FIRST_WRITE)
-                        .filter(written -> written.toNanos() > ordered.fromNanos())
-                        .map(written -> timed(
-                                Figure.exactly(Unit.NANOSECONDS, written.toNanos() - ordered.fromNanos()), WRITE_GAP)));
-    }
-
-    /** For a fault that stops writes until it is reverted: returns the time from the end of the recovery to the end of the outage. */
-    public Optional<Figure> afterRecovery() {
-        Interval fault = findings.fault();
-        if (fault == null || !(findings.facts().prediction() instanceof Prediction.UntilRecovery)) {
-            return Optional.empty();
-        }
-        return gap("writes")
-                .filter(gap -> gap.undecided() == null)
-                .map(Findings.Gap::window)
-                .map(window -> timed(Figure.exactly(Unit.NANOSECONDS, window.toNanos() - fault.toNanos()), WRITE_GAP));
+    /** Returns the store's time after a step of the drill; empty if writes did not wait for that step. */
+    public Optional<Figure> after(OutageAccount.Until step) {
+        return storeOutage().filter(_ -> until() == step);
     }
 
     /** Returns the time from the fault until all members answer, follow the same leader and have caught up. */
@@ -109,17 +149,17 @@ public record RunFigures(Findings findings) {
     }
 
     /** Returns the time from the start of one of several promotions to the first acknowledged write. */
-    public Optional<Figure> afterPromotion(Findings.Round round) {
+    public Optional<Figure> afterPromotion(PromotionRound round) {
         return time(round.afterOrderNanos()).map(figure -> timed(figure, WRITE_GAP));
     }
 
     /** Returns the median latency of a write before one of several promotions. */
-    public Optional<Figure> writeLatency(Findings.Round round) {
+    public Optional<Figure> writeLatency(PromotionRound round) {
         return time(round.medianNanos()).map(figure -> timed(figure, ""));
     }
 
     /** Returns the number of acknowledged writes that one of several promotions lost. */
-    public Optional<Figure> missingWrites(Findings.Round round) {
+    public Optional<Figure> missingWrites(PromotionRound round) {
         return counted(round.missing());
     }
 
@@ -137,7 +177,7 @@ public record RunFigures(Findings findings) {
                                 missingWrites()
                                         .map(missing -> "acknowledged writes missing: " + missing.text())
                                         .orElse("whether every acknowledged write survived was not checked")))
-                .orElse(findings.sentence());
+                .orElse(findings.summary());
     }
 
     /** Returns why the checks leave the write outage undecided, as a phrase; empty if they do not. */
@@ -146,13 +186,19 @@ public record RunFigures(Findings findings) {
     }
 
     private Optional<Figure> outage(String kind, String check) {
-        return gap(kind).filter(gap -> gap.open() || gap.undecided() == null).map(gap -> {
-            Figure figure = timed(
-                    Figure.between(Unit.NANOSECONDS, gap.leastNanos(), gap.open() ? null : gap.mostNanos()), check);
-            return gap.open() && figure.verdict() == Figure.Standing.MEASURED
-                    ? figure.undecided(Findings.Gap.NOT_OVER)
-                    : figure;
-        });
+        return outage(
+                kind,
+                check,
+                gap -> Figure.between(Unit.NANOSECONDS, gap.leastNanos(), gap.open() ? null : gap.mostNanos()));
+    }
+
+    private Optional<Figure> outage(String kind, String check, Function<Findings.Gap, Figure> length) {
+        return gap(kind)
+                .filter(gap -> gap.open() || gap.undecided() == null)
+                .map(gap -> timed(length.apply(gap), check))
+                .map(figure -> figure.most() == null && figure.verdict() == Figure.Standing.MEASURED
+                        ? figure.undecided(Findings.Gap.NOT_OVER)
+                        : figure);
     }
 
     private Optional<Figure> redundancySince(long nanos) {

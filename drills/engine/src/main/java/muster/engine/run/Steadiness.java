@@ -9,6 +9,7 @@ import muster.engine.error.UserException;
 import muster.engine.member.LeadershipView;
 import muster.engine.run.monitor.LiveStats;
 import muster.engine.run.monitor.MachineLoad;
+import muster.engine.workload.ComparedWorkload;
 import org.jspecify.annotations.Nullable;
 
 /** Watches the steady steps before the first fault or action of a run, and names the cause if they are not steady. */
@@ -18,6 +19,7 @@ final class Steadiness {
     private final @Nullable CalmWait wait;
     private final LiveStats liveStats;
     private final LongFunction<MachineLoad> machineSince;
+    private final boolean comparesVariants;
     private volatile SteadyWindow window;
     private long firstNanos = Long.MAX_VALUE;
     private Optional<Long> term = Optional.empty();
@@ -29,9 +31,14 @@ final class Steadiness {
         this.limits = SteadyLimits.of(request.drill(), request.plan().prediction());
         this.wait = request.calmWait();
         this.liveStats = liveStats;
+        this.comparesVariants = request.drill().workload() instanceof ComparedWorkload;
         this.machineSince = machineSince;
         this.window = new SteadyWindow(limits, Long.MAX_VALUE);
         liveStats.onEnded(call -> window.ended(request.drill().workload().asReadOrWrite(call)));
+    }
+
+    boolean comparesVariants() {
+        return comparesVariants;
     }
 
     /** Starts to watch; forgets the earlier calls. */

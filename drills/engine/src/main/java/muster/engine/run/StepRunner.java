@@ -178,7 +178,7 @@ final class StepRunner {
                 new CallCount(wrote + read + called + liveStats.failed() - failed, liveStats.failed() - failed);
         Optional<String> problem = steadiness.end();
         // Calls that were sent during a fault may time out after it. The watch judges only those sent in this step.
-        String doubt = calls.steady() || !hit.isEmpty() || provoked || (changed && problem.isEmpty())
+        String doubt = calls.steady() || !hit.isEmpty() || provoked || problem.isEmpty()
                 ? problem.filter(_ -> !changed)
                         .map("not steady (%s)"::formatted)
                         .orElse(null)
@@ -266,12 +266,15 @@ final class StepRunner {
      * drill and before the load started. Waits for a short time, so that an election in progress can end.
      */
     private void requireReadyAtFirst(String place) throws InterruptedException {
-        if (changed || program != null) {
+        // With a user's program, failed calls are a finding. Variants are compared on a store that must work.
+        if (changed || (program != null && !steadiness.comparesVariants())) {
             changed = true;
             return;
         }
         for (int round = 0; ; round++) {
-            requireHealthy(HEALTHY_WITHIN);
+            if (program == null) {
+                requireHealthy(HEALTHY_WITHIN);
+            }
             Optional<Duration> again = steadiness.nextRound(round);
             if (again.isEmpty()) {
                 changed = true;

@@ -33,4 +33,9 @@ public record Variant(String name, String title, boolean wrong, List<String> ano
     public static Variant right(String name, String title, String code) {
         return new Variant(name, title, false, List.of(), code);
     }
+
+    /** Returns statements of a binding as code, without the braces that mark the run's own tables. */
+    public static String sql(String... statements) {
+        return String.join("\n", statements).replaceAll("\\{(\\w+)}", "$1");
+    }
 }

@@ -1,9 +1,13 @@
 package muster.engine.workload;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
+import muster.engine.check.Sentences;
 import muster.engine.evidence.Evidence;
 
 /**
@@ -58,7 +62,16 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
                 .orElse(results.getFirst());
     }
 
-    /** Says in one sentence what happened. */
+    /** Returns one instance of each anomaly that any variant showed, those of the {@link #leading} one first. */
+    public List<AnomalyInstance> instances() {
+        Map<String, AnomalyInstance> first = new LinkedHashMap<>();
+        Stream.concat(Stream.of(leading()), results.stream().filter(result -> result.anomalies() > 0))
+                .flatMap(result -> Objects.requireNonNull(result.instances()).stream())
+                .forEach(instance -> first.putIfAbsent(instance.anomaly(), instance));
+        return List.copyOf(first.values());
+    }
+
+    /** Says what happened. The first sentence is the headline. */
     public String sentence() {
         VariantResult leading = leading();
         if (leading.anomalies() == 0) {
@@ -73,9 +86,20 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
         if (!leading.forbidden().isEmpty()) {
             return beyondMistake(leading);
         }
-        return "With %s, %s; %s."
+        VariantResult cure = right().getFirst();
+        String whole = "With %s, %s; %s.".formatted(leading.title(), leading.summary(), cure.clause());
+        String apart = sentences(List.of(leading, cure));
+        String counted = "With %s: %s; with %s: %s. %s"
                 .formatted(
-                        leading.title(), leading.summary(), right().getFirst().clause());
+                        leading.title(),
+                        leading.counted(),
+                        cure.title(),
+                        cure.undecided() == null ? "none" : "undecided",
+                        apart);
+        return Stream.of(whole, counted)
+                .filter(Sentences::beginsWithHeadline)
+                .findFirst()
+                .orElse(apart);
     }
 
     /** Says which anomalies a wrong variant showed that its mistake cannot cause. */

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import muster.engine.call.Interval;
 import muster.engine.call.Operation;
 import muster.engine.evidence.Evidence;
 
@@ -27,7 +26,7 @@ public final class VariantHistory {
         byParent = own.stream()
                 .filter(op -> op.parent() != null)
                 .collect(Collectors.groupingBy(op -> Objects.requireNonNull(op.parent())));
-        zeroNanos = evidence.disturbance().map(Interval::fromNanos).orElse(0L);
+        zeroNanos = evidence.zeroNanos();
     }
 
     public Variant variant() {

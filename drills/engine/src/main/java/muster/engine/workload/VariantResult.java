@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import muster.engine.call.Operation;
 import muster.engine.call.Outcome;
 import muster.engine.check.Quantities;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance the operations of one real instance of the anomaly, or of its prevention; empty if there is none
  * @param conclusion what that instance shows, as a clause; null if its operations say all
  * @param goodput the requests that were answered in time, for each second; empty if the workload does not measure that
+ * @param instances one real instance of each anomaly; {@code instance} and {@code conclusion} repeat the first
  */
 public record VariantResult(
         String variant,
@@ -42,9 +45,10 @@ public record VariantResult(
         List<Reading> figures,
         List<InstanceCall> instance,
         @Nullable String conclusion,
-        List<Goodput> goodput) {
-
+        List<Goodput> goodput,
+        @Nullable List<AnomalyInstance> instances) {
     public VariantResult {
+        instances = instances == null ? List.of() : List.copyOf(instances);
         named = named == null ? List.of() : List.copyOf(named);
         figures = List.copyOf(figures);
         instance = List.copyOf(instance);
@@ -91,6 +95,8 @@ public record VariantResult(
         private List<Goodput> goodput = List.of();
         private @Nullable String undecided;
         private @Nullable String conclusion;
+        private final List<AnomalyInstance> instances = new ArrayList<>();
+        private @Nullable QuorumSplit quorums;
 
         Builder(Variant variant, long zeroNanos) {
             this.variant = variant;
@@ -145,6 +151,30 @@ public record VariantResult(
             return this;
         }
 
+        /** Adds to the instance which replicas its write and its read reached. */
+        @CanIgnoreReturnValue
+        public Builder quorums(QuorumSplit split) {
+            quorums = split;
+            return this;
+        }
+
+        /**
+         * Ends an instance: the operations that were shown so far are one of this anomaly. Does nothing if none was shown.
+         *
+         * @param rule the rule that the anomaly breaks, as a sentence
+         */
+        @CanIgnoreReturnValue
+        public Builder instanceOf(String anomaly, String rule) {
+            if (!instance.isEmpty()) {
+                instance.sort(Comparator.comparingLong(InstanceCall::fromNanos));
+                instances.add(new AnomalyInstance(variant.name(), anomaly, rule, instance, conclusion, quorums));
+            }
+            instance.clear();
+            conclusion = null;
+            quorums = null;
+            return this;
+        }
+
         /** Sets the goodput over time. */
         @CanIgnoreReturnValue
         public Builder goodput(List<Goodput> seconds) {
@@ -164,7 +194,8 @@ public record VariantResult(
         /** Returns the result. Anomalies that were seen count, whatever else is missing. */
         public VariantResult build(String summary) {
             long anomalies = counts.values().stream().mapToLong(Long::longValue).sum();
-            instance.sort(Comparator.comparingLong(InstanceCall::fromNanos));
+            instanceOf("", "");
+            Optional<AnomalyInstance> first = instances.stream().findFirst();
             return new VariantResult(
                     variant.name(),
                     variant.title(),
@@ -180,9 +211,10 @@ public record VariantResult(
                     anomalies > 0 ? null : undecided,
                     summary,
                     figures,
-                    instance,
-                    conclusion,
-                    goodput);
+                    first.map(AnomalyInstance::calls).orElse(List.of()),
+                    first.map(AnomalyInstance::conclusion).orElse(null),
+                    goodput,
+                    instances);
         }
 
         /** Returns the result of a variant that cannot be judged. */
@@ -230,5 +262,15 @@ public record VariantResult(
     /** Describes what happened, as a clause that begins with "with". */
     public String clause() {
         return "with %s, %s".formatted(title, Objects.requireNonNullElse(undecided, summary));
+    }
+
+    /** Returns the anomalies that it showed: {@code 28 lost updates and 17 write skews}. */
+    String counted() {
+        return Objects.requireNonNull(named).stream()
+                .filter(anomaly -> anomaly.count() > 0)
+                .map(anomaly -> anomaly.count() == 1
+                        ? "1 case of " + anomaly.name()
+                        : Quantities.grouped(anomaly.count()) + " " + anomaly.name())
+                .collect(Collectors.joining(" and "));
     }
 }

@@ -47,7 +47,7 @@ class AvailabilityChecksTest {
                 .acked("m3", 2_000, 2_001)
                 .ended(4_000)
                 .build();
-        broken(new WritesStop(), evidence, "was acknowledged by m3 at 2.001 s");
+        broken(new WritesStop(), evidence, "was acknowledged by m3 at 1.001 s");
     }
 
     @Test
@@ -84,7 +84,7 @@ class AvailabilityChecksTest {
                         .acked("m2", 2_000, 2_001)
                         .ended(4_000)
                         .build(),
-                "was acknowledged by m2 at 2.001 s");
+                "was acknowledged by m2 at 1.001 s");
     }
 
     private static EvidenceBuilder storeFull() {

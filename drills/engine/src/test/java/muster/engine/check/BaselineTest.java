@@ -44,7 +44,7 @@ class BaselineTest {
 
         unsteady(
                 judge(new WriteGap(HALF_A_SECOND), paused),
-                "no write was acknowledged for 710 ms ± 4.0 ms from 0.491 s on; 500 ms was allowed");
+                "no write was acknowledged for 710 ms ± 4.0 ms from -1.509 s on; 500 ms was allowed");
     }
 
     @Test

@@ -47,9 +47,9 @@ class ChecksTest {
         broken(
                 new WriteGap(millis(900)),
                 outage().ended(5_100).build(),
-                "acknowledged at 0.991 s, the first one after");
+                "acknowledged at -0.009 s, the first one after");
         Evidence none = outage().predicts(new Prediction.NoGap()).ended(5_100).build();
-        broken(new WriteGap(new DurationLimit.Predicted()), none, "at 2.001 s");
+        broken(new WriteGap(new DurationLimit.Predicted()), none, "at 1.001 s");
         broken(
                 new WriteGap(new DurationLimit.Predicted()),
                 none,
@@ -71,7 +71,7 @@ class ChecksTest {
         broken(
                 new WriteGap(new DurationLimit.Predicted()),
                 late,
-                "last step before it ended: the recovery of kill of m1, from 3.000 s on");
+                "last step before it ended: the recovery of kill of m1, from 2.000 s on");
     }
 
     @Test
@@ -130,7 +130,7 @@ class ChecksTest {
                         .build(),
                 "m3 died");
         undecided(new WriteGap(millis(1_500)), outage().build(), "the run did not finish");
-        broken(new WriteGap(millis(900)), outage().build(), "acknowledged at 0.991 s");
+        broken(new WriteGap(millis(900)), outage().build(), "acknowledged at -0.009 s");
     }
 
     @Test

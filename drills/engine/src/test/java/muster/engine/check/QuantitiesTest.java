@@ -22,7 +22,7 @@ class QuantitiesTest {
     @Test
     void between_printsUncertainty() {
         assertThat(Quantities.between(1_115 * MILLI, 1_125 * MILLI)).isEqualTo("1.12 s ± 0.005 s");
-        assertThat(Quantities.between(20 * MILLI, 28 * MILLI)).isEqualTo("24 ms ± 4.0 ms");
+        assertThat(Quantities.between(20 * MILLI, 28 * MILLI)).isEqualTo("20 ms to 28 ms");
         assertThat(Quantities.between(410 * MILLI, 4_850 * MILLI)).isEqualTo("410 ms to 4.85 s");
         assertThat(Quantities.between(0, 28 * MILLI)).isEqualTo("at most 28 ms");
     }

@@ -78,7 +78,7 @@ class ReporterTest {
                 .map(Findings.CheckResult::verdict)
                 .containsExactly(VerdictKind.UNDECIDED, VerdictKind.HOLDS);
         assertThat(findings.verdicts().getFirst().why()).contains("ArithmeticException");
-        assertThat(findings.sentence()).endsWith("Undecided: write-gap.");
+        assertThat(findings.summary()).endsWith("Undecided: write-gap.");
     }
 
     @Test
@@ -102,7 +102,7 @@ class ReporterTest {
     void sampleRun_isReportedCompletely() {
         Findings findings = SampleEvidence.report().findings();
         assertThat(findings.exit()).isZero();
-        assertThat(findings.sentence())
+        assertThat(findings.summary())
                 .isEqualTo("For 1.05 s nothing could be written; every acknowledged write survived.");
         assertThat(findings.verdicts())
                 .extracting(Findings.CheckResult::check)
@@ -176,9 +176,9 @@ class ReporterTest {
                         .recovered(1, 2_000))
                 .build();
         Findings findings = findings(evidence);
-        assertThat(findings.sentence())
+        assertThat(findings.summary())
                 .isEqualTo(
-                        "Writes continued (longest pause 14 ms); every acknowledged write survived. Undecided: linearizable.");
+                        "Writes continued (longest pause 7.0 ms to 14 ms); every acknowledged write survived. Undecided: linearizable.");
         assertThat(findings.exit()).as("no read could have missed a write").isEqualTo(2);
         assertThat(findings.prediction().fits()).isEqualTo("as predicted");
     }
@@ -191,9 +191,9 @@ class ReporterTest {
                 .ended(5_200)
                 .build();
         Findings findings = findings(evidence);
-        assertThat(findings.sentence())
+        assertThat(findings.summary())
                 .isEqualTo(
-                        "400 acknowledged writes were lost. For 1.01 s nothing could be written. Undecided: linearizable.");
+                        "400 acknowledged writes were lost; for 1.01 s nothing could be written. Undecided: linearizable.");
         assertThat(findings.exit()).isEqualTo(1);
         assertThat(findings.writeCounts().lostOps()).hasSize(400);
     }
@@ -217,8 +217,8 @@ class ReporterTest {
                 new Outcome.Acked("v0", new LogPosition("m3", 4, 9)),
                 null));
         Findings findings = findings(whole(builder).build());
-        assertThat(findings.sentence())
-                .startsWith("A read by client 5 of v0 began ")
+        assertThat(findings.summary())
+                .startsWith("The history is not linearizable. A read by client 5 of v0 began ")
                 .contains("The history is not linearizable.")
                 .contains("For 1.01 s nothing could be written");
         assertThat(findings.exit()).isEqualTo(1);
@@ -237,8 +237,8 @@ class ReporterTest {
                         .recovered(1, 3_050))
                 .build();
         Findings findings = findings(evidence);
-        assertThat(findings.sentence())
-                .isEqualTo("For 2.51 s nothing could be written: as long as 2 of 3 members were down, and 501 ms more;"
+        assertThat(findings.summary())
+                .isEqualTo("Nothing could be written until the recovery and 501 ms more;"
                         + " every acknowledged write survived. Undecided: linearizable.");
         assertThat(findings.prediction().fits()).isEqualTo("within the prediction");
     }
@@ -247,7 +247,7 @@ class ReporterTest {
     void runWithoutWrites_isUndecided() {
         Findings findings =
                 findings(EvidenceBuilder.members(3).stalled(1).ended(100).build());
-        assertThat(findings.sentence())
+        assertThat(findings.summary())
                 .isEqualTo("Nothing was measured: no write was attempted."
                         + " Undecided: write-gap, lost-writes, linearizable.");
         assertThat(findings.exit()).isEqualTo(2);
@@ -262,7 +262,7 @@ class ReporterTest {
                         .event(4, new Event.RecoveryVerified(1, "it runs")))
                 .build();
         Findings findings = Reporter.report(SampleEvidence.drill(), evidence).findings();
-        assertThat(findings.sentence()).startsWith("The fault had no effect, so nothing was tested.");
+        assertThat(findings.summary()).startsWith("The fault had no effect, so nothing was tested.");
         assertThat(findings.exit()).isEqualTo(1);
     }
 
@@ -293,7 +293,7 @@ class ReporterTest {
                             outage().recovered(1, 3_000).event(3_100, new Event.Interrupted(expected.getKey())))
                     .build();
             assertThat(findings(evidence).exit()).isEqualTo(expected.getValue());
-            assertThat(findings(evidence).sentence())
+            assertThat(findings(evidence).summary())
                     .startsWith("The run was interrupted by SIG%s. Until then: ".formatted(expected.getKey()));
         }
     }
@@ -303,7 +303,7 @@ class ReporterTest {
         Evidence evidence = whole(outage().recovered(1, 3_000).event(3_100, new Event.RunFailed("m3 died by itself")))
                 .build();
         assertThat(findings(evidence).exit()).isEqualTo(3);
-        assertThat(findings(evidence).sentence())
+        assertThat(findings(evidence).summary())
                 .startsWith("The run could not continue: m3 died by itself. Until then: ");
     }
 

@@ -291,6 +291,11 @@ public final class SampleEvidence {
                 List.of(),
                 List.of(),
                 null,
-                null);
+                null,
+                null,
+                sample.outage(),
+                null,
+                sample.load(),
+                sample.analysis());
     }
 }

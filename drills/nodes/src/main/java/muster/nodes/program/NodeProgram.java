@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.engine.cluster.HashRing;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
@@ -141,7 +142,7 @@ public record NodeProgram(String command, String label, List<Path> files, Map<St
     /** Returns a program that is a class of this process, with the options for a small JVM. */
     public static NodeProgram java(String label, Class<?> main, String argument) {
         Path runtime = Path.of(System.getProperty("java.home"));
-        List<Path> classes = Stream.of(main, ReferenceNodes.class, JsonFactory.class)
+        List<Path> classes = Stream.of(main, ReferenceNodes.class, HashRing.class, JsonFactory.class)
                 .map(NodeProgram::location)
                 .distinct()
                 .toList();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import muster.engine.cluster.HashRing;
 
 /**
  * A leaderless store after the Dynamo paper (DeCandia and others 2007), in memory: a ring with virtual nodes, N, R and W, sloppy quorums

@@ -1,6 +1,7 @@
 package muster.nodes.reference;
 
 import java.util.List;
+import muster.engine.cluster.HashRing;
 
 /** Answers which node owns a key. */
 final class RingNode extends ProtocolNode {

@@ -116,7 +116,11 @@ public final class AdrCheck {
     private void check(AdrFile record, DecisionBasis basis, DecisionTerms terms, List<Problem> problems)
             throws IOException {
         DecisionPage page = new DecisionPage(basis, terms, folder.links());
-        figures(record, page.text(), terms.command(basis), problems);
+        if (DecisionTerms.currentIn(record.generated())) {
+            figures(record, page.text(), terms.command(basis), problems);
+        } else {
+            earlierFigures(record, page.text(), terms.command(basis), problems);
+        }
         if (page.chosen().isPresent()) {
             later(record, basis, terms, page.chosen().get(), page.limits(), problems);
         } else if (!record.status().equals("proposed")) {
@@ -166,6 +170,20 @@ public final class AdrCheck {
                 }
             }
         }
+    }
+
+    /** An earlier wording cannot be written again, so only its figures are compared. */
+    private static void earlierFigures(AdrFile record, String expected, Suggestion again, List<Problem> problems) {
+        FIGURE.matcher(record.generated())
+                .results()
+                .filter(cited -> !expected.contains(cited.group()))
+                .findFirst()
+                .ifPresent(cited -> problems.add(problem(
+                        record,
+                        line(record.text(), cited.group()),
+                        "edited",
+                        "says %s, which today's report of the run does not".formatted(cited.group(1)),
+                        again)));
     }
 
     /** Names the first figure that differs, or says that the text does. */

@@ -218,7 +218,9 @@ final class DecisionPage {
                 PageFile.href("%s/%s/report.html".formatted(runs, run.run())),
                 run.findings().rounds().isEmpty()
                         ? new RunFigures(run.findings()).sentence()
-                        : "%d failovers under different settings; each option has the figures of its own."
-                                .formatted(run.findings().rounds().size()));
+                        : "%s The run made %d failovers under different settings; each option has the figures of its own."
+                                .formatted(
+                                        run.findings().sentence(),
+                                        run.findings().rounds().size()));
     }
 }

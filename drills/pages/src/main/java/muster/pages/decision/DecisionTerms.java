@@ -32,7 +32,10 @@ public record DecisionTerms(String decision, String subject, String title, Strin
     /** Nothing was said. */
     public static final DecisionTerms NONE = new DecisionTerms("", "", "", "", List.of());
 
-    private static final Pattern COMMENT = Pattern.compile("(?m)^<!-- muster-terms/1((?: [a-z]++=\\S*+)*+) -->$");
+    /** Its number rises when the wording of a record changes, because a record is checked against that wording. */
+    private static final String OPENING = "<!-- muster-terms/2";
+
+    private static final Pattern COMMENT = Pattern.compile("(?m)^<!-- muster-terms/[12]((?: [a-z]++=\\S*+)*+) -->$");
 
     public DecisionTerms {
         considered = List.copyOf(considered);
@@ -53,6 +56,11 @@ public record DecisionTerms(String decision, String subject, String title, Strin
                 values(fields, "consider").toList()));
     }
 
+    /** True if the generated part of a record has today's wording. */
+    static boolean currentIn(String generated) {
+        return generated.contains(OPENING);
+    }
+
     private static String first(List<String> fields, String name) {
         return values(fields, name).findFirst().orElse("");
     }
@@ -70,7 +78,7 @@ public record DecisionTerms(String decision, String subject, String title, Strin
         return fields().stream()
                 .map(field ->
                         " %s=%s".formatted(field.name(), URLEncoder.encode(field.value(), StandardCharsets.UTF_8)))
-                .collect(Collectors.joining("", "<!-- muster-terms/1", " -->"));
+                .collect(Collectors.joining("", OPENING, " -->"));
     }
 
     /** Returns the command that writes a record with these terms from the runs of a basis. */

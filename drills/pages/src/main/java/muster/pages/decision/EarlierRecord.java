@@ -55,6 +55,8 @@ record EarlierRecord(AdrFile file, DecisionBasis basis) {
         Figure figure = cited.figure();
         return figure.least() == figure.upper()
                 ? cited.kind().text(figure.least())
-                : Quantities.between(figure.least(), figure.upper());
+                : figure.least() >= figure.upper() / 2
+                        ? Quantities.aroundMiddle(figure.least(), figure.upper())
+                        : Quantities.between(figure.least(), figure.upper());
     }
 }

@@ -73,13 +73,11 @@ record EvidenceTable(DecisionBasis basis, Kind kind) {
                         .formatted(
                                 Markdown.escape(median.text()),
                                 basis.link(runs.getFirst().run()),
-                                kind == Kind.WRITE_OUTAGE || kind == Kind.ANOMALIES
-                                        ? runs.getFirst().note()
-                                        : ""))
+                                runs.getFirst().note(kind)))
                 .or(() -> runs.stream()
                         .filter(_ -> kind == Kind.ANOMALIES)
                         .findFirst()
-                        .map(run -> "[undecided]%s%s".formatted(basis.link(run.run()), run.note())));
+                        .map(run -> "[undecided]%s%s".formatted(basis.link(run.run()), run.note(kind))));
     }
 
     private OptionRanking ranking(String failure) {
@@ -89,8 +87,18 @@ record EvidenceTable(DecisionBasis basis, Kind kind) {
                         option.name(),
                         figures(option, failure).stream()
                                 .filter(Figure::decided)
-                                .toList()))
+                                .toList(),
+                        behaviour(option, failure)))
                 .toList());
+    }
+
+    /** Runs that disagree show no kind. */
+    private String behaviour(DecisionOption option, String failure) {
+        List<String> seen = basis.of(option, failure).stream()
+                .flatMap(measured -> measured.behaviour(kind).stream())
+                .distinct()
+                .toList();
+        return seen.size() == 1 ? seen.getFirst() : "";
     }
 
     private String luck(String failure) {

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import muster.engine.check.OutageAccount;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.DecisionOption;
 import muster.engine.drill.DrillDecision;
 import muster.engine.evidence.RunFacts;
-import muster.engine.member.Prediction;
 import muster.engine.member.StoreKind;
 import muster.engine.member.Timers;
+import muster.engine.report.Figure;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.PromotionRound;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantResult;
 import muster.pages.markup.Markdown;
@@ -29,16 +29,20 @@ import muster.pages.markup.Markdown;
  * @param failure the name of the failure; only runs of one failure are compared
  * @param figures the measured figures
  * @param promoted true if the run promoted a standby
- * @param note what the write outage includes or leaves out, or what a variant did, to follow the figure; empty if it needs no note
+ * @param until the step for which writes waited
+ * @param notes what a figure includes or leaves out, or what a variant did, to follow that figure
  */
 record MeasuredOption(
-        DecisionOption option, String run, String failure, List<OptionFigure> figures, boolean promoted, String note) {
+        DecisionOption option,
+        String run,
+        String failure,
+        List<OptionFigure> figures,
+        boolean promoted,
+        OutageAccount.Until until,
+        Map<OptionFigure.Kind, String> notes) {
 
     /** The election timeout in milliseconds that identifies a profile of timers. */
     private static final Map<String, Long> ELECTION = Map.of("stock", 1_000L, "k3s", 5_000L);
-
-    /** The first words of the names of drills that the lab cannot run. */
-    private static final Set<String> CLUSTERS_ONLY = Set.of("k3s", "patroni", "cnpg");
 
     MeasuredOption {
         figures = List.copyOf(figures);
@@ -56,7 +60,15 @@ record MeasuredOption(
             if (fits(option, judged.findings().facts())) {
                 figures(option, judged.findings())
                         .ifPresent(figures -> measured.add(new MeasuredOption(
-                                option, judged.run(), failure, figures, promoted, note(option, findings))));
+                                option,
+                                judged.run(),
+                                failure,
+                                figures,
+                                promoted,
+                                round(option, findings).isPresent()
+                                        ? OutageAccount.Until.PROMOTION
+                                        : new RunFigures(findings).until(),
+                                notes(option, findings))));
             }
         }
         return measured;
@@ -69,33 +81,43 @@ record MeasuredOption(
                 .findFirst();
     }
 
-    private static String note(DecisionOption option, Findings findings) {
+    private static Map<OptionFigure.Kind, String> notes(DecisionOption option, Findings findings) {
         Optional<VariantResult> variant = variant(option, findings);
         if (variant.isPresent()) {
-            return "; in that run, "
-                    + Markdown.escape(Objects.requireNonNullElse(
-                            variant.get().undecided(), variant.get().summary()));
+            return Map.of(
+                    OptionFigure.Kind.ANOMALIES,
+                    "; in that run, "
+                            + Markdown.escape(Objects.requireNonNullElse(
+                                    variant.get().undecided(), variant.get().summary())));
         }
-        if (!option.synchronousCommit().isEmpty() && !findings.rounds().isEmpty()) {
-            return " from the promotion on";
-        }
-        Prediction prediction = findings.facts().prediction();
-        if (prediction instanceof Prediction.UntilRecovery) {
-            return ", for as long as the drill held the failure";
-        }
-        return prediction instanceof Prediction.Promotion ? ", with the drill's wait before the promotion" : "";
+        RunFigures run = new RunFigures(findings);
+        String busy = run.busyMachine() ? ", on a busy machine" : "";
+        boolean partOfRun = round(option, findings).isPresent();
+        return Map.of(
+                OptionFigure.Kind.WRITE_LATENCY,
+                busy,
+                OptionFigure.Kind.WRITE_OUTAGE,
+                (partOfRun
+                                ? " from the promotion on"
+                                : run.division()
+                                        .map(", in that run %s"::formatted)
+                                        .orElse(""))
+                        + busy,
+                OptionFigure.Kind.MISSING_WRITES,
+                run.missingWrites()
+                        .filter(all -> partOfRun && all.least() > 0)
+                        .map(all -> " under this setting, of %s in all %d failovers of that run"
+                                .formatted(all.text(), findings.rounds().size()))
+                        .orElse(""));
+    }
+
+    String note(OptionFigure.Kind kind) {
+        return notes.getOrDefault(kind, "");
     }
 
     /** True if a lab with the usual servers and timers can measure an option. */
     static boolean inUsualLab(DecisionOption option) {
-        return option.members() == 0
-                && option.timers().isEmpty()
-                && option.drills().stream().anyMatch(drill -> !needsCluster(option, drill));
-    }
-
-    /** A decision knows what its own drill needs, and its other drills only by name. */
-    private static boolean needsCluster(DecisionOption option, String drill) {
-        return option.onCluster() || CLUSTERS_ONLY.contains(drill.split("-", 2)[0]);
+        return option.members() == 0 && option.timers().isEmpty() && !option.onCluster();
     }
 
     private static boolean fits(DecisionOption option, RunFacts facts) {
@@ -122,11 +144,33 @@ record MeasuredOption(
                     .filter(figure -> figure.kind() != OptionFigure.Kind.WRITE_LATENCY)
                     .toList());
         }
-        Pattern setting = Pattern.compile("synchronous_commit is %s\\b".formatted(option.synchronousCommit()));
+        return round(option, findings).map(round -> OptionFigure.of(new RunFigures(findings), round));
+    }
+
+    private static Optional<PromotionRound> round(DecisionOption option, Findings findings) {
         return findings.rounds().stream()
-                .filter(round -> setting.matcher(round.settings()).find())
-                .findFirst()
-                .map(round -> OptionFigure.of(new RunFigures(findings), round));
+                .filter(round -> option.synchronousCommit().equals(round.synchronousCommit()))
+                .findFirst();
+    }
+
+    /** Returns how the option behaves where that is a matter of kind, so that one run shows it; empty where only a number differs. */
+    Optional<String> behaviour(OptionFigure.Kind kind) {
+        return figure(kind).map(OptionFigure::figure).filter(Figure::decided).flatMap(figure -> switch (kind) {
+            case WRITE_OUTAGE ->
+                Optional.of(
+                        switch (until) {
+                            case ITSELF -> "writes go on without an operator";
+                            case PROMOTION -> "writes stop until a standby is promoted";
+                            case RECOVERY -> "writes stop until the failure is repaired";
+                        });
+            case ANOMALIES -> Optional.of(figure.least() > 0 ? "the anomaly happens" : "the anomaly is prevented");
+            // No loss is luck for an option that may lose writes.
+            case MISSING_WRITES ->
+                figure.least() > 0
+                        ? Optional.of("acknowledged writes go missing")
+                        : Optional.of("every acknowledged write stays").filter(_ -> !option.mayLoseWrites());
+            case WRITE_LATENCY -> Optional.empty();
+        });
     }
 
     /** Returns a figure; empty if the run did not measure it. */
@@ -148,14 +192,14 @@ record MeasuredOption(
             return Suggestion.of("%s --timers %s", run, option.timers());
         }
         if (option.members() > 0) {
-            return switch (needsCluster(option, drill) ? StoreKind.Service.NONE : store.service()) {
+            return switch (option.onCluster() ? StoreKind.Service.NONE : store.service()) {
                 case ETCD -> Suggestion.of("%s --etcd %d", run, option.members());
                 case POSTGRES -> Suggestion.of("%s --postgres %d", run, option.members());
                 case NODES -> Suggestion.of("%s --nodes %d", run, option.members());
                 case NONE -> Suggestion.of("%s --site NAME", run);
             };
         }
-        if (site.equals("lab") && needsCluster(option, drill)) {
+        if (site.equals("lab") && option.onCluster()) {
             return Suggestion.of("%s --site NAME", run);
         }
         return site.equals("lab") ? run : Suggestion.of("%s --site %s", run, site);

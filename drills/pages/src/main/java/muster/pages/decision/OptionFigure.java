@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Quantities;
 import muster.engine.report.Figure;
-import muster.engine.report.Findings;
+import muster.engine.report.PromotionRound;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantResult;
 
@@ -50,7 +50,7 @@ record OptionFigure(Kind kind, Figure figure) {
     }
 
     /** Returns the figures of one of several promotions in a run. Its outage counts from the order to promote. */
-    static List<OptionFigure> of(RunFigures run, Findings.Round round) {
+    static List<OptionFigure> of(RunFigures run, PromotionRound round) {
         return of(run.missingWrites(round), run.afterPromotion(round), run.writeLatency(round));
     }
 

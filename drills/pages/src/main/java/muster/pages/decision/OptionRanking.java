@@ -9,7 +9,7 @@ import muster.engine.report.Figure;
 
 /**
  * Says what the runs show about one figure of several options under one failure. A smaller value is better. One option is clearly better
- * than another if each has enough decided runs and the intervals of their medians do not overlap.
+ * than another if each has enough decided runs and the intervals of their medians do not overlap. A difference in kind needs no statistics.
  *
  * @param samples the options that have runs of this failure
  */
@@ -32,8 +32,9 @@ record OptionRanking(List<Sample> samples) {
      *
      * @param option its name
      * @param figures the decided figure of each run
+     * @param behaviour what kind of thing happens with this option, as a clause; empty if the runs do not show it
      */
-    record Sample(String option, List<Figure> figures) {
+    record Sample(String option, List<Figure> figures, String behaviour) {
 
         private double[] values() {
             return figures.stream()
@@ -90,7 +91,7 @@ record OptionRanking(List<Sample> samples) {
 
     /** True if more runs can still show a difference that these do not. */
     boolean lacksRuns() {
-        return samples.size() > 1 && fewest() < NEEDED;
+        return samples.size() > 1 && kinds().size() < 2 && fewest() < NEEDED;
     }
 
     /** Returns the result in one or two sentences. */
@@ -98,8 +99,18 @@ record OptionRanking(List<Sample> samples) {
         if (samples.size() < 2) {
             return "Not compared: only one option was measured under this failure.";
         }
+        if (kinds().size() > 1) {
+            return kinds().stream()
+                    .map(kind -> "with %s, %s"
+                            .formatted(
+                                    names(samples.stream()
+                                            .filter(sample -> sample.behaviour().equals(kind))
+                                            .toList()),
+                                    kind))
+                    .collect(Collectors.joining("; ", "A difference in kind, which one run shows: ", "."));
+        }
         if (fewest() < NEEDED) {
-            return "Too close to call, with %s of an option: %d runs of each would tell, unless their ranges overlap."
+            return "Too few runs to compare, with %s of an option: %d runs of each would tell, unless their ranges overlap."
                     .formatted(fewest() == 0 ? "no decided run" : "only " + Quantities.count(fewest(), "run"), NEEDED);
         }
         List<Sample> ranked = samples.stream()
@@ -134,6 +145,14 @@ record OptionRanking(List<Sample> samples) {
         }
         return "About %d runs of each would tell."
                 .formatted(Math.max(Math.max(NARROWER_FROM, fewest() + 1), (int) Math.ceil(runs)));
+    }
+
+    private List<String> kinds() {
+        return samples.stream()
+                .map(Sample::behaviour)
+                .filter(kind -> !kind.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private int fewest() {

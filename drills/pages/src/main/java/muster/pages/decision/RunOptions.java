@@ -5,6 +5,7 @@ import muster.engine.drill.DecisionOption;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
 import muster.engine.evidence.RunFacts;
+import muster.engine.member.StoreKind;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
 
@@ -52,7 +53,14 @@ public record RunOptions(
         return drill.decision().options().stream()
                 .map(option -> new OptionCommand(
                         option.name(),
-                        MeasuredOption.command(option, drill.name(), drill.kind(), "lab")
+                        MeasuredOption.command(
+                                        option,
+                                        drill.name(),
+                                        drill.kind(),
+                                        drill.needs() != StoreKind.Needs.ANY
+                                                        && option.drills().contains(drill.name())
+                                                ? "NAME"
+                                                : "lab")
                                 .text()))
                 .toList();
     }

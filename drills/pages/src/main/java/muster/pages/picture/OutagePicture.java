@@ -120,7 +120,7 @@ public record OutagePicture(String title, List<Group> groups) {
         double x = 4;
         for (List<String> entry : List.of(
                 List.of("own", "the store's own time"),
-                List.of("wait", "the drill waits, in place of an operator"),
+                List.of("wait", "the drill holds the fault"),
                 List.of("bound", "uncertain: only a bound is known"))) {
             svg.rectangle(x, y, BAR, BAR, "class", entry.getFirst())
                     .text(x + BAR + 6, y + BAR - 2, "muted", entry.getLast());

@@ -59,7 +59,7 @@ final class PhaseMarkers {
 
     private List<Flag> flags() {
         List<Flag> flags = new ArrayList<>();
-        List<Phase> phases = injectionContext.findings().phases();
+        List<Phase> phases = injectionContext.findings().phasesByTime();
         for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             if (phase.at() == null) {

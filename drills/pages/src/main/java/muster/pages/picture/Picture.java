@@ -121,13 +121,14 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
         return svg.close().toString();
     }
 
-    /** Like {@link #draw}, with the faults and the roles alone, on an axis that counts from the left edge. */
+    /** Like {@link #draw}, with the faults and the roles alone, on the clock of the page: the report of a client program counts from the fault, an exam from its start. */
     public String drawRoles(int width, String id) {
         List<PictureFrame.Row> rows = PictureFrame.rows(report);
         double left = width < NARROW ? 50 : Math.clamp(LanePicture.nameWidth(rows), 64, 110);
+        long zero = report.findings().ofClientProgram() ? report.findings().zeroNanos() : fromNanos;
         long until = Math.max(
                 fromNanos + SHORTEST_NANOS, Math.min(toNanos, report.evidence().stepsEndNanos()));
-        PictureFrame frame = new PictureFrame(report, new TimeAxis(fromNanos, until, fromNanos, left, width - 10), id);
+        PictureFrame frame = new PictureFrame(report, new TimeAxis(fromNanos, until, zero, left, width - 10), id);
         Legend legend = Legend.ofRoles(frame);
         List<FaultPeriod> faults = FaultPeriod.of(report.evidence()).stream()
                 .filter(fault -> !fault.nested() && fault.overlaps(fromNanos, until))

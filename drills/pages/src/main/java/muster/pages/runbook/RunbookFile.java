@@ -79,7 +79,7 @@ public final class RunbookFile {
             if (own.exists()) {
                 String title = "%s (%s, %s, %s)"
                         .formatted(drill.title(), own.kind().servers(drill), own.servers(), own.date());
-                costs.add(new Cost(incident.drills().size() == 1 ? "" : title, own.sentenceFor(kind), own.figures()));
+                costs.add(new Cost(incident.drills().size() == 1 ? "" : title, own.sentence(), own.figures()));
             }
         }
         Drill first = incident.first();

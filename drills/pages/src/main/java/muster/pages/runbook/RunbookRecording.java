@@ -74,15 +74,6 @@ public record RunbookRecording(
                         || !FAILURE.matcher(output.text()).find());
     }
 
-    /** Returns what the fault cost, without the names of test servers unless the page is for the lab. */
-    String sentenceFor(SiteKind reader) {
-        return reader == SiteKind.lab
-                ? sentence
-                : sentence.replaceAll("salvaged to salvaged-[\\w-]+(?:, salvaged-[\\w-]+)*", "and were salvaged")
-                        .replaceAll("promotion of (?:p|db)[1-5]\\b", "promotion of the standby")
-                        .replaceAll("\\b(?:[mnp]|db)[1-5]\\b", "one server");
-    }
-
     /** Returns a command without its guard, its double quotes and the user as whom psql runs. Earlier lab pages named the first server. */
     private static String essence(String block) {
         return GUARD.matcher(block)

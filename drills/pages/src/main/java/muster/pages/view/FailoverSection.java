@@ -2,12 +2,18 @@ package muster.pages.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import muster.engine.check.OutageAccount;
 import muster.engine.check.Quantities;
+import muster.engine.check.Sentences;
 import muster.engine.member.Terminology;
 import muster.engine.report.Findings;
 import muster.engine.report.Findings.LeaderPeriod;
 import muster.engine.report.Findings.Phase;
+import muster.engine.report.PromotionRound;
 import muster.engine.report.Report;
+import muster.engine.report.RunFigures;
+import muster.engine.report.TwoLeaders;
 
 /** The sections about the failover: its phases, the leaders over time, and the prediction. */
 final class FailoverSection {
@@ -21,13 +27,41 @@ final class FailoverSection {
     }
 
     List<Section> sections() {
-        List<Section> sections = new ArrayList<>(List.of(phases()));
+        List<Section> sections = new ArrayList<>();
+        Stream.ofNullable(findings.outage())
+                .filter(account ->
+                        findings.fault() != null && !account.stretches().isEmpty())
+                .map(this::outage)
+                .forEach(sections::add);
+        sections.add(phases());
         if (!findings.rounds().isEmpty()) {
             sections.add(rounds());
         }
         sections.add(prediction());
         sections.add(elections());
         return sections;
+    }
+
+    private Section outage(OutageAccount account) {
+        RunFigures figures = new RunFigures(findings);
+        PageTable.Builder table = new PageTable.Builder(
+                "", Column.text("Whose"), Column.figures("From"), Column.figures("Length"), Column.text("Why"));
+        account.stretches()
+                .forEach(stretch -> table.row(
+                        stretch.cause().owner(),
+                        since(stretch.time().fromNanos()),
+                        figures.length(stretch),
+                        stretch.cause().explanation()));
+        return new Section(
+                "outage",
+                "Whose time it was",
+                List.of(
+                        new PageBlock.Paragraph(
+                                "The longest time without an acknowledged write. The write outage is the fault's part and the store's together."
+                                        + (figures.busyMachine()
+                                                ? " Muster's machine was busy, which lengthens each part."
+                                                : "")),
+                        new PageBlock.TableBlock(table.build())));
     }
 
     private Section phases() {
@@ -47,9 +81,10 @@ final class FailoverSection {
         PageTable.Builder table =
                 new PageTable.Builder("", Column.text("Phase"), Column.figures("When"), Column.text("Evidence"));
         int number = 1;
-        for (Phase phase : findings.phases()) {
+        for (Phase phase : findings.phasesByTime()) {
             String when = phase.at() == null ? "–" : IntervalText.span(phase.at());
-            table.row("%d. %s".formatted(number++, phase.name()), when, phase.text());
+            table.row(
+                    phase.at() == null ? phase.name() : "%d. %s".formatted(number++, phase.name()), when, phase.text());
         }
         return table.build();
     }
@@ -63,7 +98,7 @@ final class FailoverSection {
                 Column.figures("Missing"),
                 Column.figures("Write latency"),
                 Column.figures("Failover time"));
-        for (Findings.Round round : findings.rounds()) {
+        for (PromotionRound round : findings.rounds()) {
             table.row(
                     round.settings(),
                     round.promoted(),
@@ -108,10 +143,15 @@ final class FailoverSection {
                         terms.term(),
                         elections.firstTerm(),
                         elections.lastTerm())));
+        TwoLeaders two = findings.twoLeaders();
+        if (two != null && two.writes() > 0) {
+            blocks.add(new PageBlock.Paragraph("A former %s acknowledged %s after its successor was seen."
+                    .formatted(terms.leader(), Quantities.count(two.writes(), "write"))));
+        }
         PageTable.Builder table = new PageTable.Builder(
                 "",
-                Column.text(capital(terms.leader())),
-                Column.figures(capital(terms.term())),
+                Column.text(Sentences.capital(terms.leader())),
+                Column.figures(Sentences.capital(terms.term())),
                 Column.figures("First seen"),
                 Column.figures("Last seen"));
         for (LeaderPeriod term : elections.leaders()) {
@@ -119,10 +159,6 @@ final class FailoverSection {
         }
         blocks.add(new PageBlock.TableBlock(table.build()));
         return new Section("elections", terms.leaderChangesTitle(), blocks);
-    }
-
-    private static String capital(String word) {
-        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
     private String since(long nanos) {

@@ -35,7 +35,7 @@ final class LatencySection {
         List<PageBlock> blocks = new ArrayList<>();
         blocks.add(
                 new PageBlock.Paragraph(
-                        "The time between two acknowledgements, widened by Muster's own pauses at both ends. Reads and writes are measured separately. One client or endpoint may wait longer than the cluster as a whole."));
+                        "The time between two acknowledgements, whoever caused it, widened by Muster's own pauses at both ends. Reads and writes are measured separately. One client or endpoint may wait longer than the cluster as a whole."));
         blocks.add(new PageBlock.TableBlock(gaps("Whole cluster", "all")));
         PageTable endpoints = gaps("For each endpoint", "endpoint");
         if (!endpoints.rows().isEmpty()) {

@@ -5,6 +5,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
@@ -21,6 +22,7 @@ import muster.engine.report.Report;
  *
  * @param title the drill's title
  * @param sentence the summary of the findings
+ * @param details what that sentence has no room for; may be empty
  * @param outcome the outcome of the run
  * @param facts the drill, site, servers, time and exit code
  * @param unrecovered the faults that were not reverted, each with the command that reverts it
@@ -34,6 +36,7 @@ import muster.engine.report.Report;
 public record ReportView(
         String title,
         String sentence,
+        String details,
         RunOutcome outcome,
         List<Fact> facts,
         List<String> unrecovered,
@@ -67,6 +70,7 @@ public record ReportView(
         return new ReportView(
                 findings.facts().title(),
                 findings.sentence(),
+                Objects.requireNonNullElse(findings.details(), ""),
                 RunOutcome.of(findings),
                 facts(findings),
                 findings.unrecovered(),

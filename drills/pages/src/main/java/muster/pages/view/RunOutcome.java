@@ -17,7 +17,7 @@ public record RunOutcome(String description, VerdictKind verdict) {
             case 0 ->
                 findings.verdicts().isEmpty()
                         ? new RunOutcome("no checks", VerdictKind.UNDECIDED)
-                        : new RunOutcome("all holds", VerdictKind.HOLDS);
+                        : new RunOutcome("all holds" + despite(findings), VerdictKind.HOLDS);
             case 1 -> new RunOutcome("a check is broken", VerdictKind.BROKEN);
             case 2 -> new RunOutcome("a check is undecided", VerdictKind.UNDECIDED);
             case 3 -> new RunOutcome("the run could not continue", VerdictKind.UNDECIDED);
@@ -25,5 +25,17 @@ public record RunOutcome(String description, VerdictKind verdict) {
             case 129, 130, 143 -> new RunOutcome("interrupted and recovered", VerdictKind.UNDECIDED);
             default -> new RunOutcome("ended by an internal error", VerdictKind.BROKEN);
         };
+    }
+
+    /** A drill can expect harm, and then holds above a headline that reports it. */
+    private static String despite(Findings findings) {
+        Findings.WriteCounts writes = findings.writeCounts();
+        if (findings.variants() != null) {
+            return ": the mistake did its harm, and the cure prevented it";
+        }
+        if (writes.lost() > 0) {
+            return ": this drill allows the loss of these writes";
+        }
+        return writes.diverged() > 0 ? ": this drill allows discarded writes, and each one was salvaged" : "";
     }
 }

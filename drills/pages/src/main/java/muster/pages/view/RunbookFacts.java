@@ -81,6 +81,11 @@ public final class RunbookFacts {
         RunFigures figures = new RunFigures(findings);
         return (kind.equals("writes") ? figures.writeOutage() : figures.readOutage())
                 .map(Figure::text)
+                .map(whole -> whole
+                        + figures.division()
+                                .filter(_ -> kind.equals("writes"))
+                                .map(", that is %s"::formatted)
+                                .orElse(""))
                 .or(() -> findings.gaps().stream()
                         .filter(gap -> gap.of().equals("all") && gap.kind().equals(kind))
                         .findFirst()
@@ -201,7 +206,12 @@ public final class RunbookFacts {
 
     private String lost() {
         WriteCounts writeCounts = findings.writeCounts();
-        return writeCounts.readBack() ? Quantities.grouped(writeCounts.lost()) : "not known: they were not read back";
+        return writeCounts.readBack()
+                ? Quantities.grouped(writeCounts.lost())
+                        + (writeCounts.diverged() == 0
+                                ? ""
+                                : ", and %s discarded".formatted(Quantities.grouped(writeCounts.diverged())))
+                : "not known: they were not read back";
     }
 
     private String longest() {

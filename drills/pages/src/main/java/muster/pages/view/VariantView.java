@@ -2,36 +2,44 @@ package muster.pages.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
+import muster.engine.workload.AnomalyInstance;
 import muster.engine.workload.VariantComparison;
 import muster.engine.workload.VariantResult;
 
 /**
  * The first screen of a run with variants.
  *
- * @param variant the name of the variant whose instance is shown
- * @param instance that instance; no element if there is none
- * @param conclusion what the instance shows; may be empty
+ * @param instances one of each anomaly
  * @param codes the lines in which the variants differ
  * @param figures one column for each variant
  * @param goodput the goodput of each variant for each second; no element if the workload does not measure it
  */
 public record VariantView(
-        String variant,
-        List<PageTable> instance,
-        String conclusion,
-        List<PageBlock.Code> codes,
-        PageTable figures,
-        List<PageTable> goodput) {
+        List<Shown> instances, List<PageBlock.Code> codes, PageTable figures, List<PageTable> goodput) {
+
+    /**
+     * An instance with its texts, which are empty where it has none.
+     *
+     * @param id its anchor
+     */
+    public record Shown(String id, AnomalyInstance instance, PageTable calls, String replicas, String conclusion) {}
 
     static VariantView of(VariantComparison comparison) {
-        VariantResult leading = comparison.leading();
+        List<Shown> shown = new ArrayList<>();
+        for (AnomalyInstance instance : comparison.instances()) {
+            shown.add(new Shown(
+                    shown.isEmpty() ? "instance" : "instance-" + (shown.size() + 1),
+                    instance,
+                    instance(instance),
+                    instance.quorums() == null ? "" : instance.quorums().describe(),
+                    instance.conclusion() == null ? "" : "In the end, %s.".formatted(instance.conclusion())));
+        }
         return new VariantView(
-                leading.variant(),
-                leading.instance().isEmpty() ? List.of() : List.of(instance(leading)),
-                conclusion(leading),
+                shown,
                 comparison.results().stream()
                         .map(result -> new PageBlock.Code(heading(result), "", result.code()))
                         .toList(),
@@ -44,9 +52,8 @@ public record VariantView(
         List<PageBlock> blocks = new ArrayList<>();
         for (VariantResult result : comparison.results()) {
             blocks.add(new PageBlock.Paragraph(VariantComparison.sentences(List.of(result))));
-            if (!result.instance().isEmpty()) {
-                blocks.add(new PageBlock.CollapsedTable(instance(result)));
-            }
+            Objects.requireNonNull(result.instances())
+                    .forEach(instance -> blocks.add(new PageBlock.CollapsedTable(instance(instance))));
         }
         return new Section("each-variant", "Each variant", blocks);
     }
@@ -64,19 +71,15 @@ public record VariantView(
         return "%s (%s)".formatted(result.variant(), result.wrong() ? "wrong" : "right");
     }
 
-    private static String conclusion(VariantResult result) {
-        return result.conclusion() == null ? "" : "In the end, %s.".formatted(result.conclusion());
-    }
-
-    private static PageTable instance(VariantResult result) {
+    private static PageTable instance(AnomalyInstance instance) {
         PageTable.Builder table = new PageTable.Builder(
-                "One instance in " + result.variant(),
+                instance.title(),
                 Column.text("Who"),
                 Column.figures("From"),
                 Column.figures("To"),
                 Column.text("What"),
                 Column.figures("Call"));
-        result.instance()
+        instance.calls()
                 .forEach(call -> table.row(
                         call.actor(),
                         Quantities.moment(call.fromNanos()),

@@ -104,7 +104,7 @@ final class WriteSection {
                         Integer.toString(write.client()),
                         write.acknowledgement().replace('-', ' '),
                         write.endpoint(),
-                        Quantities.moment(write.acknowledgedNanos())));
+                        Quantities.moment(write.acknowledgedNanos() - findings.zeroNanos())));
         return table.build();
     }
 
@@ -114,11 +114,8 @@ final class WriteSection {
 
     private List<PageBlock> violation(List<CheckResult> broken) {
         List<PageBlock> blocks = new ArrayList<>();
-        blocks.add(new PageBlock.Paragraph("Times in the lists count from the start of the run%s."
-                .formatted(
-                        findings.fault() == null
-                                ? ""
-                                : "; the injection is at " + Quantities.moment(findings.zeroNanos()))));
+        blocks.add(new PageBlock.Paragraph(
+                "Times count from the %s.".formatted(findings.fault() == null ? "start of the run" : "injection")));
         for (CheckResult checked : broken) {
             blocks.add(new PageBlock.Paragraph(
                     "%s is %s: %s".formatted(checked.check(), checked.verdict().name(), checked.why())));

@@ -51,8 +51,8 @@ class AdrFolderTest {
                         "Which election timeout for lab?",
                         "- **Guarantee:** Elects soon.\n- **Drawback:** Elects often.\n- **Evidence.** The etcd leader dies:",
                         "| a timeout of 1 s | [1.24 s ± 0.064 s][1] |\n| a timeout of 5 s | [6.02 s ± 0.046 s][2] |",
-                        "Too close to call, with only 1 run of an option: 3 runs of each would tell",
-                        "- Bad, and accepted: Elects often.",
+                        "Too few runs to compare, with only 1 run of an option: 3 runs of each would tell",
+                        "- Bad: Elects often.",
                         "[1]: " + STOCK + "\n[2]: " + K3S + "\n",
                         "missing writes at most 0; write outage at most 4.10 s");
         assertThat(state.resolve("adr/README.md"))

@@ -33,7 +33,8 @@ class MeasuredOptionTest {
     })
     void command_startsTheClusterThatTheOptionNeeds(
             String drill, StoreKind store, int members, String timers, String site, String options) {
-        DecisionOption option = new DecisionOption("an option", List.of(drill), members, timers, "");
+        DecisionOption option = new DecisionOption(
+                "an option", List.of(drill), members, timers, "", "", "", false, "", options.equals("--site NAME"));
 
         assertThat(MeasuredOption.command(option, "another-drill", store, site).text())
                 .isEqualTo("muster run %s %s".formatted(drill, options));
@@ -72,6 +73,7 @@ class MeasuredOptionTest {
                 List.of(),
                 List.of(),
                 null,
+                List.of(),
                 List.of());
     }
 }

@@ -15,7 +15,8 @@ class OptionRankingTest {
                 name,
                 LongStream.of(values)
                         .mapToObj(value -> Figure.exactly(Figure.Unit.NANOSECONDS, value))
-                        .toList());
+                        .toList(),
+                "");
     }
 
     private static String ranking(Sample... samples) {
@@ -23,8 +24,8 @@ class OptionRankingTest {
     }
 
     @Test
-    void fewRuns_areTooCloseToCall() {
-        assertThat(ranking(option("a", 597), option("b", 618))).startsWith("Too close to call, with only 1 run");
+    void fewRuns_areCalledTooFew() {
+        assertThat(ranking(option("a", 597), option("b", 618))).startsWith("Too few runs to compare, with only 1 run");
         assertThat(ranking(option("a", 1, 2, 3), option("b", 90, 91))).contains("3 runs of each would tell");
         assertThat(ranking(option("a", 1, 2, 3), option("b"))).contains("no decided run");
     }
@@ -49,7 +50,7 @@ class OptionRankingTest {
     void measuringError_countsAsOverlap() {
         Figure wide = Figure.between(Figure.Unit.NANOSECONDS, 0, 30L);
 
-        assertThat(ranking(new Sample("a", List.of(wide, wide, wide)), option("b", 25, 26, 27)))
+        assertThat(ranking(new Sample("a", List.of(wide, wide, wide), ""), option("b", 25, 26, 27)))
                 .startsWith("Too close to call");
     }
 

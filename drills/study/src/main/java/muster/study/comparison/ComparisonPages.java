@@ -22,8 +22,8 @@ public final class ComparisonPages {
     private ComparisonPages() {}
 
     /**
-     * Writes {@code comparison.json}, {@code comparison.md} and {@code comparison.html}, and the picture of the Markdown page. Keeps the
-     * conclusion that a person wrote into that page.
+     * Writes {@code comparison.json}, {@code comparison.md} and {@code comparison.html}, and their picture. Keeps the conclusion that a
+     * person wrote into the Markdown page. Each page can be moved alone: it contains its picture, and its links are absolute.
      *
      * @param comparison the comparison
      * @param folder the folder for the files; it is created if necessary
@@ -40,7 +40,7 @@ public final class ComparisonPages {
         String old = edited.map(EditedPage::text).orElse("");
         ComparisonView view = ComparisonView.of(
                 comparison,
-                folder.toAbsolutePath().relativize(runs.toAbsolutePath()).toString(),
+                runs.toAbsolutePath().normalize().toString(),
                 String.join("\n", MarkedText.NOTES.in(old).values()));
         PageFile.put(folder.resolve("comparison.svg"), view.picture());
         String text = MarkedText.NOTES.keep(old, MARKDOWN.fill(view, MarkdownPage.HELPERS));

@@ -3,7 +3,6 @@ package muster.study.comparison;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Quantities;
-import muster.engine.member.Prediction;
 import muster.engine.report.Figure;
 import muster.study.comparison.StoreComparison.Answer;
 import muster.study.comparison.StoreComparison.Round;
@@ -41,7 +40,7 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
         return "etcd's Raft acknowledges a write once a majority has it on disk, and is linearizable. Three members survive one"
                 + " failure, five survive two. The RPO (the data that a failure costs) is 0, and the RTO (the time that it costs) is one automatic election"
                 + decided(killed.times().total())
-                        .map(outage -> ": %s here.".formatted(outage.bounds()))
+                        .map(outage -> ": %s here.".formatted(outage.brief()))
                         .orElse(" (%s).".formatted(gapIn(killed)))
                 + (killed.missing() > 0 ? " Against that guarantee, %s missing here.".formatted(were(killed)) : "");
     }
@@ -58,15 +57,14 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
                 + loss
                 + " Nothing elects: the RTO is the time until somebody promotes the standby"
                 + decided(killed.times().afterPromotion())
-                        .map(after -> ", plus %s here.".formatted(after.bounds()))
+                        .map(after -> ", plus %s here.".formatted(after.brief()))
                         .orElse(" (%s).".formatted(gapIn(killed)));
     }
 
     private String synchronous() {
         ScenarioCost lost = side(Scenario.REPLICAS_LOST, POSTGRES);
         return "Synchronous streaming waits for the standby: durable (RPO 0), but slower, and it needs the standby alive."
-                + decided(lost.times().total())
-                        .filter(outage -> outage.least() > Prediction.NO_GAP_LIMIT.toNanos())
+                + decided(lost.times().afterRecovery())
                         .map(_ -> " Here commits stopped while it was down.")
                         .orElse("");
     }
@@ -88,7 +86,7 @@ record ComparisonText(List<HealthyState> healthy, List<Round> rounds) {
         return " (%s%s)"
                 .formatted(
                         decided(cut.times().total())
-                                .map(outage -> "the others resumed after %s; ".formatted(outage.bounds()))
+                                .map(outage -> "the others resumed after %s; ".formatted(outage.brief()))
                                 .orElse(""),
                         cut.missing() == 0 ? "no write was lost" : were(cut) + " missing");
     }

@@ -1,6 +1,8 @@
 package muster.study.comparison;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
@@ -8,6 +10,7 @@ import muster.engine.json.StoredNames;
 import muster.engine.member.StoreKind;
 import muster.engine.member.Timers;
 import muster.engine.report.Figure;
+import muster.engine.report.RunLoad;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.PageFile;
 import muster.pages.picture.OutagePicture;
@@ -40,6 +43,7 @@ public record ComparisonView(
 
     private static final String NONE = "–";
 
+    private static final String BUSY = "; busy machine";
     private static final List<String> READING = List.of(
             "Each figure is the median over the runs that are named under its table, with their range in brackets. Counts of writes are sums.",
             "A time that a run left undecided is in no median. If no run decided it, the bound from the newest run stands with its reason.",
@@ -52,7 +56,8 @@ public record ComparisonView(
             "Discarded writes were acknowledged by the server that lost a failover or a split brain, and existed only there. The run salvaged them to a file.",
             "Some calls end without an answer, and their writes may have happened. With etcd, repeat them in a transaction that compares the revision. With PostgreSQL, give each row an id of the client's own and look for it before the second try.",
             "A PostgreSQL standby may answer reads with older data, also a synchronous one unless synchronous_commit is remote_apply. So may an etcd member, if the client asks for serializable reads.",
-            "Recovery is the moment at which the drill had reverted the failure. How long it kept the failure open does not count.",
+            "The store's time counts from the order to promote or to recover, so it includes a server's restart. Redundancy counts from the end of the recovery.",
+            "A busy machine delayed Muster and the servers, and made the figure worse than the store is. Repeat such a run when the machine is quiet.",
             "In the lab, all servers share one machine: compare within this page, not with other pages.");
 
     /**
@@ -71,7 +76,7 @@ public record ComparisonView(
      * A run that provided figures.
      *
      * @param name the run's name
-     * @param file the path of its report, relative to the page
+     * @param file the address of its report
      */
     public record Run(String name, String file) {}
 
@@ -79,7 +84,7 @@ public record ComparisonView(
      * Creates the contents from a comparison.
      *
      * @param comparison the comparison
-     * @param runs the path from the page to the folder of all runs
+     * @param runs the absolute path of the folder of all runs
      * @param conclusion what the reader wrote, as Markdown
      */
     public static ComparisonView of(StoreComparison comparison, String runs, String conclusion) {
@@ -95,6 +100,12 @@ public record ComparisonView(
                 comparison.missing(),
                 comparison.rounds().stream().map(round -> round(round, runs)).toList(),
                 Stream.concat(READING.stream(), caveats(comparison)).toList());
+    }
+
+    /** Returns the picture as an address that contains it. */
+    public String pictureAddress() {
+        return "data:image/svg+xml;base64,"
+                + Base64.getEncoder().encodeToString(picture.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Stream<String> caveats(StoreComparison comparison) {
@@ -117,33 +128,36 @@ public record ComparisonView(
 
     private static OutagePicture.Bar bar(ScenarioCost side) {
         Figure total = side.times().total();
-        long waited = total == null
-                ? 0
-                : side.times()
-                        .afterWait()
-                        .map(own -> Math.max(0, total.value().orElse(total.least()) - own.least()))
-                        .orElse(0L);
-        return new OutagePicture.Bar(side.name(), total, waited, side.outage() + losses(side));
+        long waited = side.times().fault() == null ? 0 : side.times().fault().least();
+        return new OutagePicture.Bar(
+                side.name(),
+                total,
+                waited,
+                (side.times().unnoticed() ? "writes continued" : side.outage()) + losses(side));
     }
 
     /**
      * Returns the table with the healthy state, and for each failure the median time without an acknowledged write and what was lost. A figure
      * links to its newest run.
      *
-     * @param runs the path from the page to the folder of all runs
+     * @param runs the absolute path of the folder of all runs
      */
     private static PageTable overview(StoreComparison comparison, String runs) {
+        boolean mixed = comparison.mixesRates();
         HealthyState left = comparison.healthy().getFirst();
         HealthyState right = comparison.healthy().getLast();
         PageTable.Builder table =
                 new PageTable.Builder("", Column.text(""), Column.text(left.name()), Column.text(right.name()));
-        table.row(table.cell(0, "No failure: latency of a write", "", ""), latency(left, runs), latency(right, runs));
+        table.row(
+                table.cell(0, "No failure: latency of a write", "", ""),
+                latency(left, runs, mixed),
+                latency(right, runs, mixed));
         table.row(table.cell(0, "No failure: throughput", "", ""), throughput(left, runs), throughput(right, runs));
         for (StoreComparison.Round round : comparison.rounds()) {
             table.row(
                     table.cell(0, round.scenario().title(), "", ""),
-                    cost(round.left(), runs),
-                    cost(round.right(), runs));
+                    cost(round.left(), runs, mixed),
+                    cost(round.right(), runs, mixed));
         }
         return table.build();
     }
@@ -153,13 +167,13 @@ public record ComparisonView(
         return overview(comparison, "");
     }
 
-    private static Cell latency(HealthyState state, String runs) {
+    private static Cell latency(HealthyState state, String runs, boolean mixed) {
         HealthyState.Latency latency = state.latency();
         if (latency == null) {
             return notMeasured(state.name());
         }
         String text = "median %s, p99 %s".formatted(latency.median().text(), Quantities.length(latency.p99Nanos()));
-        return new Cell(state.name(), text, "", "", report(runs, latency.run()));
+        return new Cell(state.name(), text + conditions(latency.load(), mixed), "", "", report(runs, latency.run()));
     }
 
     private static Cell throughput(HealthyState state, String runs) {
@@ -167,20 +181,35 @@ public record ComparisonView(
         if (rate == null) {
             return notMeasured(state.name());
         }
-        String text = "at least %s writes/s%s"
-                .formatted(rate.median().bounds(), rate.median().range());
+        String text = "at least %s writes/s%s with %s%s"
+                .formatted(
+                        rate.median().bounds(),
+                        rate.median().range(),
+                        Quantities.count(rate.clients(), "client"),
+                        rate.busy()
+                                        || (state.latency() != null
+                                                && state.latency().busy())
+                                ? BUSY
+                                : "");
         return new Cell(state.name(), text, "", "", report(runs, rate.run()));
     }
 
-    private static Cell cost(ScenarioCost side, String runs) {
+    private static Cell cost(ScenarioCost side, String runs, boolean mixed) {
         return side.measured()
                 ? new Cell(
                         side.name(),
-                        cost(side),
+                        cost(side) + conditions(side.load(), mixed),
                         "",
                         "",
                         report(runs, side.runs().getFirst()))
                 : notMeasured(side.name());
+    }
+
+    private static String conditions(@Nullable RunLoad load, boolean withRate) {
+        return load == null
+                ? ""
+                : (withRate ? "; at %d calls/s".formatted(load.callsPerSecond()) : "")
+                        + (load.busyMachine() ? BUSY : "");
     }
 
     private static Cell notMeasured(String store) {
@@ -188,7 +217,7 @@ public record ComparisonView(
     }
 
     private static String report(String runs, String run) {
-        return runs.isEmpty() ? "" : PageFile.href("%s/%s/report.html".formatted(runs, run));
+        return runs.isEmpty() ? "" : "file://" + PageFile.href("%s/%s/report.html".formatted(runs, run));
     }
 
     private static String cost(ScenarioCost side) {
@@ -205,7 +234,7 @@ public record ComparisonView(
     private static Stream<String> leftOut(ScenarioCost side) {
         List<String> lines = new ArrayList<>();
         if (side.left() > 0) {
-            lines.add("%s of %s left out: of another site, version or timers than the newest one, or incomplete."
+            lines.add("%s of %s left out: of another site, version, timers or rate than the newest one, or incomplete."
                     .formatted(Quantities.count(side.left(), "run"), side.drill()));
         }
         if (side.undecided() > 0 && side.decided() > 0) {
@@ -242,14 +271,23 @@ public record ComparisonView(
                 String.valueOf(left.runs().size()),
                 String.valueOf(right.runs().size())));
         rows.add(row("timers", timers(left), timers(right)));
+        rows.add(row("calls a second", rate(left), rate(right)));
         rows.add(row(
                 "write outage",
-                left.times().describe(ComparisonView::spread),
-                right.times().describe(ComparisonView::spread)));
+                spread(left.times().total()),
+                spread(right.times().total())));
         rows.add(row(
-                "promotion to first write",
-                spread(left.times().afterPromotion()),
-                spread(right.times().afterPromotion())));
+                "of it, the fault's time",
+                spread(left.times().fault()),
+                spread(right.times().fault())));
+        rows.add(row(
+                "of it, the store's time",
+                spread(left.times().store()),
+                spread(right.times().store())));
+        rows.add(row(
+                "Muster's time, not counted",
+                spread(left.times().muster()),
+                spread(right.times().muster())));
         rows.add(row(
                 "recovery to redundancy",
                 spread(left.times().redundancy()),
@@ -267,7 +305,14 @@ public record ComparisonView(
         if (!side.measured()) {
             return NONE;
         }
+        if (side.formerLeaderWrites() > 0) {
+            return "yes: the former one acknowledged " + Quantities.count(side.formerLeaderWrites(), "write");
+        }
         return side.hadTwoLeaders() ? "yes" : "not seen";
+    }
+
+    private static String rate(ScenarioCost side) {
+        return side.load() == null ? NONE : Quantities.grouped(side.load().callsPerSecond());
     }
 
     private static String timers(ScenarioCost side) {

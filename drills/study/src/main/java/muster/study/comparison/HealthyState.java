@@ -10,6 +10,7 @@ import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.RunFigures;
+import muster.engine.report.RunLoad;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,6 @@ public record HealthyState(
         @Nullable Latency latency,
         @Nullable WriteRate throughput) {
 
-    /** On a calm machine, 99% of the delays of Muster's own threads are far shorter. */
-    private static final long BUSY_STALL_NANOS = 10_000_000;
-
     /**
      * The latency of a write under a light load with a fixed rate.
      *
@@ -38,6 +36,7 @@ public record HealthyState(
      * @param median the median over all runs
      * @param caveat why it is not the latency of real servers; null if nothing is known
      * @param busy true if the machine of that run was so busy that it delayed Muster itself
+     * @param load the load of the runs; null if it is not known
      */
     public record Latency(
             String run,
@@ -45,7 +44,8 @@ public record HealthyState(
             long p99Nanos,
             Figure median,
             @Nullable String caveat,
-            boolean busy) {}
+            boolean busy,
+            @Nullable RunLoad load) {}
 
     /**
      * The acknowledged writes per second of clients in a closed loop.
@@ -54,16 +54,27 @@ public record HealthyState(
      * @param clients the number of clients
      * @param perSecond the rate in that run
      * @param median the median over all runs
+     * @param busy true if calls failed in that run because of the machine
      */
-    public record WriteRate(String run, int clients, long perSecond, Figure median) {}
+    public record WriteRate(String run, int clients, long perSecond, Figure median, boolean busy) {}
 
     /** @param runs all runs, newest first */
     static HealthyState of(String store, List<JudgedRun> runs) {
         List<JudgedRun> healthy = runs.stream()
                 .filter(run -> run.findings().facts().store().equals(store))
-                .filter(run -> run.findings().exit() == 0 && run.findings().fault() == null)
+                .filter(run ->
+                        run.findings().exit() == 0 && (run.findings().fault() == null || onlyBusy(run.findings())))
                 .toList();
         return new HealthyState(store, Terminology.product(store), latency(healthy), throughput(healthy));
+    }
+
+    /** On a busy machine, late answers look like a fault. They are none if every member ran and the leader stayed. */
+    private static boolean onlyBusy(Findings findings) {
+        return new RunFigures(findings).busyMachine()
+                && findings.elections().elections() == 0
+                && findings.lanes().stream()
+                        .flatMap(lane -> lane.stretches().stream())
+                        .noneMatch(period -> period.state().equals("dead"));
     }
 
     private static @Nullable Latency latency(List<JudgedRun> healthy) {
@@ -84,7 +95,8 @@ public record HealthyState(
                             writes.p99Nanos(),
                             median,
                             newest.findings().facts().latencyCaveat(),
-                            newest.findings().instrument().p99StallNanos() > BUSY_STALL_NANOS);
+                            new RunFigures(newest.findings()).busyMachine(),
+                            ScenarioCost.load(runs));
                 })
                 .orElse(null);
     }
@@ -109,7 +121,8 @@ public record HealthyState(
                         runs.getFirst().run(),
                         rates.getFirst().clients(),
                         rates.getFirst().perSecond(),
-                        median))
+                        median,
+                        new RunFigures(runs.getFirst().findings()).busyMachine()))
                 .orElse(null);
     }
 }

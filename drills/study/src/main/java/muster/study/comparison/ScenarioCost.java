@@ -1,7 +1,10 @@
 package muster.study.comparison;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.evidence.RunFacts;
 import muster.engine.member.Terminology;
@@ -10,10 +13,12 @@ import muster.engine.report.Figure;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.RunFigures;
+import muster.engine.report.RunLoad;
+import muster.engine.report.TwoLeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cost of one failure in one store, over several comparable runs. All of them have the same site, server version and timers as
+ * The cost of one failure in one store, over several comparable runs. All of them have the same site, server version, timers and rate as
  * the newest run. A duration is null if it is decided in no run; {@code times} then has its bound.
  *
  * @param store {@code etcd} or {@code postgres}
@@ -27,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordered the time from the fault to the start of the promotion, for a store without automatic failover. This is the operator's
  *     time, not the store's
  * @param afterOrder the time from the start of the promotion to the first acknowledged write
- * @param afterRecovery for a failure that stops writes until it is reverted: the time from the end of the recovery to the end of the outage
+ * @param afterRecovery for a failure that stops writes until it is reverted: the time from the start of the recovery to the end of the outage
  * @param redundancy the time from the end of the recovery to full redundancy; the time for which the drill kept the fault open does not count
  * @param twoLeaders how long two servers reported themselves as leader at the same time
  * @param acknowledged the number of acknowledged writes
@@ -38,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  *     checked
  * @param times the durations with their intervals and verdicts
  * @param undecided the number of included runs whose write outage is undecided
+ * @param formerLeaderWrites the writes that a former leader acknowledged after its successor was seen
+ * @param load the rate of all included runs, and whether the machine was busy in one; null if it is not known
  */
 public record ScenarioCost(
         String store,
@@ -59,7 +66,9 @@ public record ScenarioCost(
         int linearizable,
         int notLinearizable,
         OutageCost times,
-        int undecided) {
+        int undecided,
+        long formerLeaderWrites,
+        @Nullable RunLoad load) {
 
     public ScenarioCost {
         runs = List.copyOf(runs);
@@ -106,7 +115,12 @@ public record ScenarioCost(
                 times,
                 (int) figures.stream()
                         .filter(run -> run.writeOutage().filter(Figure::decided).isEmpty())
-                        .count());
+                        .count(),
+                findings.stream()
+                        .flatMap(one -> Stream.ofNullable(one.twoLeaders()))
+                        .mapToLong(TwoLeaders::writes)
+                        .sum(),
+                load(used));
     }
 
     /** Describes the median write outage without the time for which the drill chose to wait, such as "until promotion + 234 ms". */
@@ -131,7 +145,7 @@ public record ScenarioCost(
 
     /** True if a run saw two servers that called themselves the leader at the same time. */
     boolean hadTwoLeaders() {
-        return twoLeaders != null && twoLeaders.mostNanos() > 0;
+        return formerLeaderWrites > 0 || (twoLeaders != null && twoLeaders.mostNanos() > 0);
     }
 
     private static boolean complete(JudgedRun judged) {
@@ -144,7 +158,20 @@ public record ScenarioCost(
         return runs.stream()
                 .filter(run ->
                         alike(runs.getFirst().findings().facts(), run.findings().facts()))
+                .filter(run -> rate(run).equals(rate(runs.getFirst())))
                 .toList();
+    }
+
+    /** Returns the load of comparable runs: that of a busy one, if there is any. */
+    static @Nullable RunLoad load(List<JudgedRun> runs) {
+        return runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.findings().load()))
+                .max(Comparator.comparing(RunLoad::busyMachine))
+                .orElse(null);
+    }
+
+    private static Optional<Integer> rate(JudgedRun run) {
+        return Optional.ofNullable(run.findings().load()).map(RunLoad::callsPerSecond);
     }
 
     private static boolean alike(RunFacts one, RunFacts other) {
@@ -157,8 +184,7 @@ public record ScenarioCost(
     private static Figure twoLeaders(Findings findings) {
         return Figure.exactly(
                 Figure.Unit.NANOSECONDS,
-                TwoLeaders.nanos(
-                        findings.elections().leaders(), findings.instrument().worstStallNanos()));
+                findings.twoLeaders() == null ? 0 : findings.twoLeaders().nanos());
     }
 
     private static String servers(Findings findings) {

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Observation;
-import muster.engine.member.Prediction;
 import muster.engine.report.Figure;
 import muster.engine.report.JudgedRun;
+import muster.engine.report.RunLoad;
 
 /**
  * The comparison of two stores under the same failures.
@@ -79,6 +79,21 @@ public record StoreComparison(
         return new StoreComparison(SCHEMA, left, right, healthy, rounds, new ComparisonText(healthy, rounds).answers());
     }
 
+    /** True if its figures were measured at different rates. */
+    boolean mixesRates() {
+        return Stream.concat(
+                                healthy.stream()
+                                        .flatMap(state -> Stream.ofNullable(state.latency()))
+                                        .flatMap(latency -> Stream.ofNullable(latency.load())),
+                                rounds.stream()
+                                        .flatMap(round -> Stream.of(round.left(), round.right()))
+                                        .flatMap(side -> Stream.ofNullable(side.load())))
+                        .map(RunLoad::callsPerSecond)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     /** Returns the commands that measure what a complete comparison lacks. */
     public List<String> missing() {
         return needed(1).stream().map(NeededRun::command).toList();
@@ -126,7 +141,7 @@ public record StoreComparison(
         }
         String two = side.hadTwoLeaders() ? "had two leaders at once, " : "";
         return two
-                + (outage.decided() && outage.upper() <= Prediction.NO_GAP_LIMIT.toNanos()
+                + (side.times().unnoticed()
                         ? "kept accepting writes"
                         : "accepted no write " + side.times().clause());
     }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param measurements the measured figures
  * @param excluded why the trends exclude this run; null if they include it
  * @param anomaly what the wrong variants of its workload showed, such as {@code lost updates}; null if they showed nothing, or if it has none
+ * @param division how its write outage divides, such as {@code until promotion + 234 ms}; null if all of it was the store's time
  * @param files the names of its existing files for people: report, runbook, decision record
  */
 public record PastRun(
@@ -48,6 +49,7 @@ public record PastRun(
         List<Measurement> measurements,
         @Nullable String excluded,
         @Nullable String anomaly,
+        @Nullable String division,
         List<String> files) {
 
     static final int LAST_JUDGED_EXIT = 2;
@@ -74,6 +76,7 @@ public record PastRun(
                         .filter(variants -> variants.leading().anomalies() > 0)
                         .map(VariantComparison::anomaly)
                         .orElse(null),
+                new RunFigures(findings).division().orElse(null),
                 files);
     }
 

@@ -4,8 +4,10 @@ import static muster.engine.error.ExpectedError.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import muster.engine.report.Findings;
 import muster.engine.report.JudgedRun;
@@ -33,7 +35,7 @@ class ComparisonPagesTest {
                 .extracting(Path::getFileName)
                 .extracting(Path::toString)
                 .containsExactly("comparison.json", "comparison.md", "comparison.html");
-        String link = "../../runs/%s/report.html".formatted(RUN);
+        String link = "file://%s/runs/%s/report.html".formatted(state, RUN);
         assertThat(Files.readString(pages.get(1))).contains("](" + link + ")").contains("## The leader is killed");
         assertThat(Files.readString(pages.get(2)))
                 .contains("href=\"" + link + "\"")
@@ -56,12 +58,12 @@ class ComparisonPagesTest {
 
         assertThat(Files.readString(pages.get(1)))
                 .contains(
-                        "[at least 450 writes/s](../runs/throughput/1/report.html)",
-                        "s](../runs/observe/1/report.html)");
+                        "[at least 450 writes/s with 32 clients](file://" + state + "/runs/throughput/1/report.html)",
+                        "s](file://" + state + "/runs/observe/1/report.html)");
         assertThat(Files.readString(pages.get(2)))
                 .contains(
-                        "<a href=\"../runs/throughput/1/report.html\">at least 450 writes/s",
-                        "<a href=\"../runs/observe/1/report.html\">median ");
+                        "<a href=\"file://" + state + "/runs/throughput/1/report.html\">at least 450 writes/s",
+                        "<a href=\"file://" + state + "/runs/observe/1/report.html\">median ");
     }
 
     @Test
@@ -104,7 +106,9 @@ class ComparisonPagesTest {
                 .extracting(Element::getTextContent)
                 .containsSequence("The leader is killed", "PostgreSQL", "not measured", "etcd", "1.05 s")
                 .containsOnlyOnce("0 s");
-        assertThat(pages.get(1)).content().contains("](comparison.svg)");
+        assertThat(pages.get(1))
+                .content()
+                .contains("base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8)));
         assertThat(pages.get(2)).content().contains(svg);
     }
 

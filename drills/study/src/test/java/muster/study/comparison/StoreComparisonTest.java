@@ -2,20 +2,22 @@ package muster.study.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import muster.engine.call.Interval;
+import muster.engine.check.OutageAccount;
 import muster.engine.json.Json;
-import muster.engine.member.Prediction;
 import muster.engine.report.Findings;
-import muster.engine.report.Findings.LeaderPeriod;
 import muster.engine.report.JudgedRun;
 import muster.engine.report.MeasuredThroughput;
 import muster.engine.report.RunFigures;
+import muster.engine.report.RunLoad;
 import muster.engine.report.SampleEvidence;
+import muster.engine.report.TwoLeaders;
+import muster.pages.view.Cell;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StoreComparisonTest {
@@ -23,6 +25,7 @@ class StoreComparisonTest {
     private static final long SECOND = 1_000_000_000;
 
     private final Findings sample = SampleEvidence.report().findings();
+    private @Nullable TwoLeaders twoLeaders;
 
     @Test
     void scenarioCost_summarizesItsRuns() {
@@ -70,14 +73,6 @@ class StoreComparisonTest {
     }
 
     @Test
-    void twoLeaders_areCountedWhileTheFormerOneStillAnswers() {
-        List<LeaderPeriod> leaders = List.of(new LeaderPeriod("p1", 1, 0, 10), new LeaderPeriod("p2", 2, 4, 20));
-
-        assertThat(TwoLeaders.nanos(leaders, 0)).isEqualTo(6);
-        assertThat(TwoLeaders.nanos(leaders, 7)).isZero();
-    }
-
-    @Test
     void deadLeader_isNoSecondLeaderInTheLanesOfAnEarlierVersion() {
         Findings late = changed(
                 sample.exit(),
@@ -92,13 +87,8 @@ class StoreComparisonTest {
 
     @Test
     void repeatedRuns_giveAMedianWithItsRangeAndNeedNoMore() {
-        Findings.Gap gap = sample.gaps().getFirst();
         StoreComparison comparison = compare(LongStream.of(3, 1, 2)
-                .mapToObj(seconds -> with(
-                        sample,
-                        gap,
-                        new Findings.Gap(
-                                "all", "writes", 99, gap.window(), seconds * SECOND, seconds * SECOND, null, false)))
+                .mapToObj(seconds -> outage(sample, OutageAccount.Until.ITSELF, seconds * SECOND, seconds * SECOND))
                 .toArray(Findings[]::new));
 
         assertThat(ComparisonView.overview(comparison)
@@ -139,7 +129,11 @@ class StoreComparisonTest {
                 new Findings.Phase("first acknowledged write", new Interval(3 * SECOND, 4 * SECOND), "", false)));
 
         ScenarioCost etcd = StoreComparison.of(
-                        "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", ordered)))
+                        "postgres",
+                        "etcd",
+                        List.of(new JudgedRun(
+                                "etcd-leader-kill/1",
+                                outage(ordered, OutageAccount.Until.PROMOTION, 4 * SECOND, SECOND))))
                 .rounds()
                 .getFirst()
                 .right();
@@ -149,6 +143,7 @@ class StoreComparisonTest {
 
     @Test
     void divergedWrites_areReportedAsSalvaged() {
+        twoLeaders = new TwoLeaders(0, 7);
         Findings split = changed(
                 sample.exit(),
                 sample.phases(),
@@ -156,7 +151,6 @@ class StoreComparisonTest {
                 Json.read(
                         Findings.WriteCounts.class,
                         Json.write(sample.writeCounts()).replaceAll("\"diverged\":\\d+", "\"diverged\":7")));
-        split = with(split, sample.elections().leaders().getFirst(), new LeaderPeriod("m2", 4, 0, 12 * SECOND));
 
         StoreComparison.Round round = StoreComparison.of(
                         "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", split)))
@@ -247,15 +241,17 @@ class StoreComparisonTest {
                 sample.unrecovered(),
                 sample.doubts(),
                 null,
-                null);
+                null,
+                null,
+                sample.outage(),
+                twoLeaders,
+                sample.load(),
+                sample.analysis());
     }
 
     @Test
     void outage_leavesOutTheWaitForAPromotion() {
-        Findings promoted = phases(List.of(
-                new Findings.Phase(RunFigures.PROMOTION, new Interval(SECOND, SECOND), "by the drill", false),
-                new Findings.Phase(
-                        "first acknowledged write", new Interval(SECOND, SECOND + SECOND / 4), "m2", false)));
+        Findings promoted = outage(sample, OutageAccount.Until.PROMOTION, 4 * SECOND, SECOND / 4);
 
         ScenarioCost cost =
                 ScenarioCost.of("etcd", "etcd-leader-kill", List.of(new JudgedRun("etcd-leader-kill/1", promoted)));
@@ -265,23 +261,26 @@ class StoreComparisonTest {
 
     @Test
     void outage_leavesOutTheTimeForWhichTheDrillHeldTheFault() {
-        long outageEnd =
-                Objects.requireNonNull(sample.gaps().getFirst().window()).toNanos();
-        Findings held = with(
-                with(
-                        sample,
-                        (Record) sample.facts().prediction(),
-                        new Prediction.UntilRecovery(Duration.ofSeconds(1), Duration.ofSeconds(9))),
-                Objects.requireNonNull(sample.fault()),
-                new Interval(sample.zeroNanos(), outageEnd - SECOND / 4));
+        assertThat(compare(outage(sample, OutageAccount.Until.RECOVERY, 9 * SECOND, SECOND / 4))
+                        .rounds()
+                        .getFirst()
+                        .right()
+                        .outage())
+                .isEqualTo("until recovery + 250 ms");
+    }
 
-        StoreComparison.Round round = StoreComparison.of(
-                        "postgres", "etcd", List.of(new JudgedRun("etcd-leader-kill/1", held)))
-                .rounds()
-                .getFirst();
+    @Test
+    void runsAtAnotherRate_shareNoMedian_andEachFigureNamesItsLoad() {
+        Findings slow = with(sample, Objects.requireNonNull(sample.load()), new RunLoad(50, true));
+        StoreComparison comparison = compare(
+                slow,
+                sample,
+                Json.read(Findings.class, Json.write(sample).replace("etcd-leader-kill", "postgres-failover")));
 
-        assertThat(round.right().outage()).isEqualTo("until recovery + 250 ms");
-        assertThat(round.sentence()).contains("etcd accepted no write until recovery + 250 ms");
+        assertThat(comparison.rounds().getFirst().right().left()).isEqualTo(1);
+        assertThat(ComparisonView.overview(comparison).rows().get(2).cells())
+                .extracting(Cell::text)
+                .containsExactly("1.05 s, none lost; at 200 calls/s", "1.05 s, none lost; at 50 calls/s; busy machine");
     }
 
     @Test
@@ -310,5 +309,12 @@ class StoreComparisonTest {
 
     private static Findings with(Findings findings, Record part, Record replacement) {
         return Json.read(Findings.class, Json.write(findings).replace(Json.write(part), Json.write(replacement)));
+    }
+
+    private static Findings outage(Findings run, OutageAccount.Until until, long whole, long store) {
+        return with(
+                run,
+                Objects.requireNonNull(run.outage()),
+                new OutageAccount(until, whole, whole, store, store, List.of()));
     }
 }

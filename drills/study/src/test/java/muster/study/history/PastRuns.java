@@ -36,6 +36,7 @@ public final class PastRuns {
                         new Measurement(Indicator.LOST_WRITES, 0, 0L)),
                 null,
                 null,
+                null,
                 List.of("report.html", "adr.md"));
     }
 
@@ -64,6 +65,7 @@ public final class PastRuns {
                 run.sentence(),
                 measurements,
                 exit > PastRun.LAST_JUDGED_EXIT ? "the run could not continue" : null,
+                null,
                 null,
                 run.files());
     }

@@ -82,11 +82,11 @@ final class ReportSpans {
                 .with("muster.store", evidence.facts().store())
                 .with("muster.store.version", evidence.facts().storeVersion())
                 .with("muster.exit", findings.exit())
-                .with("muster.finding", findings.sentence());
+                .with("muster.finding", findings.summary());
         JournalEvent.of(evidence)
                 .forEach(event -> draft.moment(event.at().toNanos(), "%s: %s".formatted(event.source(), event.text())));
         if (findings.exit() != 0) {
-            draft.failed(findings.sentence());
+            draft.failed(findings.summary());
         }
         return recorder.record(draft);
     }

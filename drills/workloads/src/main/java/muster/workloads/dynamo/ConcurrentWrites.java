@@ -28,11 +28,14 @@ public record ConcurrentWrites() implements DynamoWorkload {
     private static final String ANOMALY = "silently lost writes";
 
     private static final Variant LAST_WINS = Variant.wrong(
-            "last-write-wins", "no rule for conflicts", List.of(ANOMALY), "keep the version with the highest stamp");
+            "last-write-wins",
+            "no rule for conflicts",
+            List.of(ANOMALY),
+            "put(key, value, get(key).context)\nkept = max(versions, by stamp)    # get returns that one");
     private static final Variant SIBLINGS = Variant.right(
             "siblings",
             "siblings",
-            "keep each version that no other writer has read\nget returns all of them, for the client to merge");
+            "put(key, value, get(key).context)\nkept = versions.filter(v -> no other version has seen v)  # get returns all");
 
     @Override
     public String kind() {
@@ -87,6 +90,7 @@ public record ConcurrentWrites() implements DynamoWorkload {
         lost.stream()
                 .filter(put -> DynamoWorkload.anyDuringFault(history, List.of(put)))
                 .reduce((_, later) -> later)
+                .or(() -> lost.stream().findFirst())
                 .ifPresent(put -> {
                     result.show(
                             put,
@@ -106,7 +110,8 @@ public record ConcurrentWrites() implements DynamoWorkload {
                                                     get.endpoint(),
                                                     DynamoWorkload.written(put))));
                 });
-        return result.figure("acknowledged writes", puts.size())
+        return result.instanceOf(ANOMALY, "A write may replace only the values that its client has read.")
+                .figure("acknowledged writes", puts.size())
                 .figure("gone, and never read", lost.size())
                 .figure("reads that showed a conflict", conflicts)
                 .undecidedIf(

@@ -73,7 +73,7 @@ interface DynamoWorkload extends ComparedWorkload {
             boolean last = function.equals("final-get");
             List<String> fields = new ArrayList<>(List.of(
                     "key",
-                    Json.write(variant.name() + "/" + values.getFirst()),
+                    Json.write(storedKey(variant, values.getFirst())),
                     "merge",
                     Json.write(settings.merge()),
                     "n",
@@ -122,5 +122,10 @@ interface DynamoWorkload extends ComparedWorkload {
                 .filter(fault -> calls.stream()
                         .anyMatch(call -> call.sentNanos() >= fault.fromNanos() && call.sentNanos() <= fault.toNanos()))
                 .isPresent();
+    }
+
+    /** Returns the name under which the store keeps a variant's key. */
+    static String storedKey(Variant variant, String key) {
+        return variant.name() + "/" + key;
     }
 }

@@ -113,7 +113,8 @@ public record FailureDetectors() implements ComparedWorkload {
                 .limit(3)
                 .forEach(each -> result.show(
                         each.poll(), each.poll().endpoint(), "suspects %s, which runs".formatted(each.peer())));
-        return result.figure(anomaly(), wrong.size())
+        return result.instanceOf(ANOMALY, "A node that is slow must not be taken for dead.")
+                .figure(anomaly(), wrong.size())
                 .figure("time to suspect a dead node", time)
                 .figure("the times behind that median", range(times))
                 .undecidedIf(times.length == 0, "no dead node was suspected")

@@ -7,9 +7,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import muster.engine.call.Operation;
 import muster.engine.check.Quantities;
+import muster.engine.check.node.FaultPeriod;
+import muster.engine.cluster.HashRing;
+import muster.engine.evidence.Evidence;
+import muster.engine.member.Member;
 import muster.engine.workload.Caller;
 import muster.engine.workload.OpenOperation;
 import muster.engine.workload.ProgramContext;
+import muster.engine.workload.QuorumSplit;
 import muster.engine.workload.Variant;
 import muster.engine.workload.VariantHistory;
 import muster.engine.workload.VariantResult;
@@ -44,17 +49,19 @@ public record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
     private static final String STALE = "stale reads";
 
     private static final Variant WALL_CLOCK = Variant.wrong(
-            "wall-clock", "wall clocks", List.of(OVERRULED), "stamp = now()\nkeep the version with the highest stamp");
+            "wall-clock", "wall clocks", List.of(OVERRULED), "version.stamp = now()\nkept = max(versions, by stamp)");
     private static final Variant VERSION_VECTOR = Variant.right(
             "version-vector",
             "version vectors",
-            "seen = the vector of the client's read\ndrop the versions that seen covers");
+            "version.seen = get(key).context\nkept = versions.filter(v -> no other version has seen v)");
     private static final Variant HYBRID_CLOCK = Variant.right(
             "hybrid-clock",
             "hybrid clocks",
-            "stamp = max(now(), stamp of the client's read + 1)\nkeep the version with the highest stamp");
-    private static final Variant DISJOINT = Variant.wrong("r1-w1", "R + W <= N", List.of(STALE), "N = 3, R = 1, W = 1");
-    private static final Variant OVERLAPPING = Variant.right("r2-w2", "R + W > N", "N = 3, R = 2, W = 2");
+            "version.stamp = max(now(), get(key).stamp + 1)\nkept = max(versions, by stamp)");
+    private static final Variant DISJOINT = Variant.wrong(
+            "r1-w1", "R + W <= N", List.of(STALE), "put(key, value, n = 3, w = 1)\nget(key, n = 3, r = 1)");
+    private static final Variant OVERLAPPING =
+            Variant.right("r2-w2", "R + W > N", "put(key, value, n = 3, w = 2)\nget(key, n = 3, r = 2)");
 
     @Override
     public String kind() {
@@ -133,8 +140,11 @@ public record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
                 .toList();
         VariantResult.Builder result = history.result();
         stale.stream()
-                .filter(update -> DynamoWorkload.anyDuringFault(history, List.of(update)))
+                .filter(update -> quorums(history, update).isPresent())
                 .findFirst()
+                .or(() -> stale.stream()
+                        .filter(update -> DynamoWorkload.anyDuringFault(history, List.of(update)))
+                        .findFirst())
                 .or(() -> stale.stream().findFirst())
                 .ifPresent(update -> {
                     List<String> values = values(history, update);
@@ -155,6 +165,12 @@ public record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
                                             .formatted(
                                                     values.isEmpty() ? "nothing" : String.join(" and ", values),
                                                     get.endpoint())));
+                    quorums(history, update).ifPresent(result::quorums);
+                    result.instanceOf(
+                            anomaly(),
+                            skewed
+                                    ? "A write that follows another one must replace it, whatever the clocks say."
+                                    : "A read must find the last acknowledged write. Only with R + W > N do their quorums share a replica.");
                 });
         int unanswered = updates.size() - readBack.size();
         return result.figure("writes read back", readBack.size())
@@ -179,5 +195,42 @@ public record ReadAfterWrite(boolean skewed) implements DynamoWorkload {
                 .flatMap(Siblings::of)
                 .map(Siblings::values)
                 .orElse(List.of());
+    }
+
+    /** Returns the replicas of a round whose write and read lay on two sides of a verified cut. The nodes place a key by the same ring. */
+    private static Optional<QuorumSplit> quorums(VariantHistory history, Operation update) {
+        Evidence evidence = history.evidence();
+        List<String> nodes =
+                evidence.facts().members().stream().map(Member::name).toList();
+        String writer = history.part(update, "put").orElseThrow().endpoint();
+        String reader = history.part(update, "next-get").orElseThrow().endpoint();
+        long verified = evidence.faults().stream()
+                .filter(fault -> fault.injected() != null && fault.injected().fromNanos() < update.doneNanos())
+                .mapToLong(fault -> fault.verified() == null
+                        ? Long.MAX_VALUE
+                        : fault.verified().toNanos())
+                .max()
+                .orElse(Long.MAX_VALUE);
+        return FaultPeriod.of(evidence).stream()
+                .filter(cut -> cut.fault().equals("cut")
+                        && Math.max(cut.fromNanos(), verified) < update.sentNanos()
+                        && update.doneNanos() < cut.untilNanos())
+                .map(cut -> nodes.stream()
+                        .filter(node ->
+                                cut.members().contains(node) == cut.members().contains(writer))
+                        .toList())
+                .filter(side -> !side.contains(reader))
+                .map(side -> new QuorumSplit(
+                        side,
+                        nodes.stream().filter(node -> !side.contains(node)).toList(),
+                        new HashRing(nodes)
+                                        .preference(
+                                                DynamoWorkload.storedKey(
+                                                        history.variant(), Objects.requireNonNull(update.argument())),
+                                                REPLICAS)
+                                        .stream()
+                                        .sorted()
+                                        .toList()))
+                .findFirst();
     }
 }

@@ -120,7 +120,8 @@ public record ShoppingCart() implements DynamoWorkload {
                 .toList();
         Optional<Operation> lost = gone.stream()
                 .filter(add -> DynamoWorkload.anyDuringFault(history, List.of(add)))
-                .findFirst();
+                .findFirst()
+                .or(() -> gone.stream().findFirst());
         lost.ifPresent(add -> {
             result.show(add, "adds %s: acknowledged".formatted(add.argument()));
             added.stream()
@@ -132,7 +133,15 @@ public record ShoppingCart() implements DynamoWorkload {
                     .forEach(get -> result.show(
                             get, "reads the cart: %s is gone, and nobody removed it".formatted(add.argument())));
         });
-        return result.figure("items added", added.size())
+        result.instanceOf("lost items", "An item that was added stays in the cart until somebody removes it.");
+        back.stream().findFirst().ifPresent(remove -> {
+            result.show(remove, "removes %s: acknowledged".formatted(remove.argument()));
+            history.acknowledged("final-get")
+                    .forEach(get -> result.show(
+                            get, "reads the cart: %s is back, and nobody added it again".formatted(remove.argument())));
+        });
+        return result.instanceOf("returned items", "An item that was removed stays out of the cart.")
+                .figure("items added", added.size())
                 .figure("added, but gone", gone.size())
                 .figure("removed, but back", back.size())
                 .undecidedIf(!DynamoWorkload.anyDuringFault(history, added), "no item was added during the fault")

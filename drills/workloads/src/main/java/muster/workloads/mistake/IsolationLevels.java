@@ -48,20 +48,14 @@ public record IsolationLevels() implements ComparedWorkload {
     private static final String LOST_UPDATES = "lost updates";
     private static final String WRITE_SKEWS = "write skews";
 
+    private static final String LOCK = " FOR UPDATE";
+
     static final Variant READ_COMMITTED = Variant.wrong(
-            "read-committed",
-            "READ COMMITTED",
-            List.of(LOST_UPDATES, WRITE_SKEWS),
-            "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ...; UPDATE ...");
-    static final Variant REPEATABLE_READ = Variant.wrong(
-            "repeatable-read",
-            "REPEATABLE READ",
-            List.of(WRITE_SKEWS),
-            "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT ...; UPDATE ...");
-    static final Variant SERIALIZABLE =
-            Variant.right("serializable", "SERIALIZABLE", "BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT ...; UPDATE ...");
-    static final Variant FOR_UPDATE = Variant.right(
-            "for-update", "FOR UPDATE", "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ... FOR UPDATE; UPDATE ...");
+            "read-committed", "READ COMMITTED", List.of(LOST_UPDATES, WRITE_SKEWS), code("READ COMMITTED", ""));
+    static final Variant REPEATABLE_READ =
+            Variant.wrong("repeatable-read", "REPEATABLE READ", List.of(WRITE_SKEWS), difference("REPEATABLE READ"));
+    static final Variant SERIALIZABLE = Variant.right("serializable", "SERIALIZABLE", difference("SERIALIZABLE"));
+    static final Variant FOR_UPDATE = Variant.right("for-update", "FOR UPDATE", code("READ COMMITTED", LOCK));
 
     private static final Duration THINKING = Duration.ofMillis(30);
 
@@ -106,8 +100,29 @@ public record IsolationLevels() implements ComparedWorkload {
 
     private static String sql(Variant variant, String function) {
         boolean locks = variant.equals(FOR_UPDATE);
-        String begin = "BEGIN ISOLATION LEVEL %s; ".formatted(locks ? READ_COMMITTED.title() : variant.title());
-        String lock = locks ? " FOR UPDATE" : "";
+        return sql(locks ? READ_COMMITTED.title() : variant.title(), locks ? LOCK : "", function);
+    }
+
+    private static String code(String level, String lock) {
+        return Variant.sql(
+                "-- add one to a counter",
+                sql(level, lock, "read-counter") + ";",
+                sql(level, lock, "write-counter"),
+                "-- go off call, if both doctors are on",
+                sql(level, lock, "read-shift") + ";",
+                sql(level, lock, "write-shift"));
+    }
+
+    private static String difference(String level) {
+        return begin(level) + "  -- then as in read-committed";
+    }
+
+    private static String begin(String level) {
+        return "BEGIN ISOLATION LEVEL %s;".formatted(level);
+    }
+
+    private static String sql(String level, String lock, String function) {
+        String begin = begin(level) + "\n";
         return switch (function) {
             case "create" -> """
                 CREATE TABLE {counters} (id integer PRIMARY KEY, value bigint NOT NULL);
@@ -118,7 +133,7 @@ public record IsolationLevels() implements ComparedWorkload {
             case "write-counter" -> "UPDATE {counters} SET value = ? WHERE id = ?; COMMIT";
             case "read-shift" ->
                 begin + "SELECT string_agg(left(on_call::text, 1), '' ORDER BY doctor)"
-                        + " FROM (SELECT * FROM {doctors} WHERE shift = ? ORDER BY doctor%s) AS shift".formatted(lock);
+                        + " FROM\n(SELECT * FROM {doctors} WHERE shift = ? ORDER BY doctor%s) shift".formatted(lock);
             case "write-shift" -> "UPDATE {doctors} SET on_call = ? WHERE shift = ? AND doctor = ?; COMMIT";
             case "connect" -> "SELECT 1";
             case "commit" -> "COMMIT";
@@ -199,9 +214,10 @@ public record IsolationLevels() implements ComparedWorkload {
                 .toList();
         if (lost > 0) {
             showLostUpdate(history, result);
-        } else if (!skews.isEmpty()) {
+        }
+        if (!skews.isEmpty()) {
             showWriteSkew(history, result, skews.getFirst());
-        } else {
+        } else if (lost == 0) {
             showPrevention(history, result, contended, aborted);
         }
         String share = "%d %%".formatted(Math.round(100.0 * aborted.size() / Math.max(1, contended.size())));
@@ -246,7 +262,8 @@ public record IsolationLevels() implements ComparedWorkload {
                 (one, other) -> seen(history, one).equals(seen(history, other)));
         pair.forEach(transaction -> show(history, result, transaction));
         if (!pair.isEmpty()) {
-            result.conclude("two increments committed, and the counter rose by one");
+            result.conclude("two increments committed, and the counter rose by one")
+                    .instanceOf(LOST_UPDATES, "Each committed increment raises the counter by one.");
         }
     }
 
@@ -258,7 +275,8 @@ public record IsolationLevels() implements ComparedWorkload {
         overlapping(leaving, (one, other) -> one.client() % 2 != other.client() % 2)
                 .forEach(transaction -> show(history, result, transaction));
         history.part(witness, "read-shift").ifPresent(read -> result.show(read, "reads: nobody is on call"));
-        result.conclude("each transaction kept the rule that one doctor stays, and together they broke it");
+        result.conclude("each transaction kept the rule, and together they broke it")
+                .instanceOf(WRITE_SKEWS, "At least one of the two doctors is on call.");
     }
 
     private static void showPrevention(

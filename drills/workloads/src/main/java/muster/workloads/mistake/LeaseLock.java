@@ -210,6 +210,9 @@ public record LeaseLock(int leaseSeconds) implements ComparedWorkload {
                         .toList())
                 .orElse(List.of());
         holder.ifPresent(update -> show(history, result, update, meanwhile, lost));
+        if (!lost.isEmpty()) {
+            result.instanceOf(ANOMALY, "Only the current holder of the lock may write.");
+        }
         return result.figure("acknowledged updates", acknowledged.size())
                 .figure("counter at the end", count(end.get()))
                 .figure("updates lost", lost.size())

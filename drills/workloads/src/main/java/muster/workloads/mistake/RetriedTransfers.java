@@ -43,22 +43,28 @@ public record RetriedTransfers() implements ComparedWorkload {
     private static final String LOST = "lost transfers";
     private static final String DOUBLED = "doubled transfers";
 
-    static final Variant RETRY = Variant.wrong("retry", "a plain retry", List.of(DOUBLED), """
-            UPDATE accounts SET ...;  -- after a time-out: send it again
-            """);
-    static final Variant NO_RETRY = Variant.wrong("no-retry", "no retry", List.of(LOST), """
-            UPDATE accounts SET ...;  -- after a time-out: give up
-            """);
-    static final Variant KEYED = Variant.right("idempotency-key", "an idempotency key", """
-            WITH fresh AS (INSERT INTO keys VALUES ($1)  -- a primary key
-                           ON CONFLICT DO NOTHING RETURNING id)
-            UPDATE accounts SET ... FROM fresh;  -- after a time-out: again
-            """);
+    private static final String MOVE = "UPDATE {accounts} SET checking = checking - 1, savings = savings + 1";
+    private static final String PLAIN = """
+            WITH moved AS (
+              %s
+              RETURNING 1)
+            INSERT INTO {ledger} SELECT ?::bigint FROM moved""".formatted(MOVE);
+    private static final String WITH_KEY = """
+            WITH fresh AS (
+              INSERT INTO {keys} VALUES (?) ON CONFLICT DO NOTHING RETURNING id),
+            moved AS (
+              %s
+              FROM fresh RETURNING fresh.id)
+            INSERT INTO {ledger} SELECT id FROM moved""".formatted(MOVE);
+    private static final String AGAIN = "-- after a time-out: send it again";
+
+    static final Variant RETRY = Variant.wrong("retry", "a plain retry", List.of(DOUBLED), Variant.sql(PLAIN, AGAIN));
+    static final Variant NO_RETRY =
+            Variant.wrong("no-retry", "no retry", List.of(LOST), Variant.sql(PLAIN, "-- after a time-out: give up"));
+    static final Variant KEYED = Variant.right("idempotency-key", "an idempotency key", Variant.sql(WITH_KEY, AGAIN));
 
     /** Each time-out leaves a backend behind. With this many in a row, a client waits for the end of the fault. */
     private static final int MOST_ABANDONED = 5;
-
-    private static final String MOVE = "UPDATE {accounts} SET checking = checking - 1, savings = savings + 1";
 
     private static final Map<String, String> SQL = Map.of(
             "create",
@@ -69,12 +75,9 @@ public record RetriedTransfers() implements ComparedWorkload {
             "connect",
             "SELECT 1",
             "attempt",
-            "WITH moved AS (%s RETURNING 1) INSERT INTO {ledger} SELECT ?::bigint FROM moved".formatted(MOVE),
+            PLAIN,
             KEYED.name() + "/attempt",
-            """
-            WITH fresh AS (INSERT INTO {keys} VALUES (?) ON CONFLICT DO NOTHING RETURNING id),
-                 moved AS (%s FROM fresh RETURNING fresh.id)
-            INSERT INTO {ledger} SELECT id FROM moved""".formatted(MOVE),
+            WITH_KEY,
             TableStall.LOCK,
             "BEGIN; LOCK TABLE {accounts} IN EXCLUSIVE MODE",
             TableStall.UNLOCK,
@@ -191,6 +194,11 @@ public record RetriedTransfers() implements ComparedWorkload {
                 .flatMap(List::stream)
                 .findFirst()
                 .ifPresent(transfer -> show(history, result, transfer, applied.applyAsLong(transfer)));
+        if (!doubled.isEmpty()) {
+            result.instanceOf(DOUBLED, "A transfer is applied at most once, however often it is sent.");
+        } else if (!lost.isEmpty()) {
+            result.instanceOf(LOST, "A transfer that a client wants is applied at least once.");
+        }
         return result.figure("transfers", transfers.size())
                 .figure("with a time-out", timedOut.size())
                 .figure("applied 0 times", never.size())

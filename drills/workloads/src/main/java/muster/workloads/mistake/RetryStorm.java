@@ -50,22 +50,25 @@ public record RetryStorm(Duration service) implements ComparedWorkload {
 
     private static final String ANOMALY = "requests that failed long after the fault";
 
-    static final Variant RETRY = Variant.wrong(
-            "retry", "plain retries", List.of(ANOMALY), "on a time-out: try again at once, up to 4 attempts");
-    static final Variant BACK_OFF = Variant.wrong(
-            "back-off",
-            "back-off alone",
-            List.of(ANOMALY),
-            "on a time-out: sleep(random(200 ms << attempt)), then try again");
-    static final Variant BUDGET = Variant.right("budget", "a retry budget", """
-            on a request: tokens = min(10, tokens + 0.1)
-            on a time-out: if (tokens >= 1) { tokens -= 1; back off; try again }
+    static final Variant RETRY = Variant.wrong("retry", "plain retries", List.of(ANOMALY), """
+            outcome = attempt()
+            for (retry = 0; retry < 3 && outcome == TIMEOUT; retry++)
+                outcome = attempt()
             """);
-    static final Variant SHEDDING = Variant.right(
-            "shedding", "a bounded queue", "before an attempt: if (queue.size >= 3 * pool.size) refuse it");
+    static final Variant BACK_OFF = Variant.wrong("back-off", "back-off alone", List.of(ANOMALY), """
+            for (retry = 0; retry < 3 && outcome == TIMEOUT; retry++)
+                sleep(random(200 ms << retry)); outcome = attempt()
+            """);
+    static final Variant BUDGET = Variant.right("budget", "a retry budget", """
+            tokens = min(10, tokens + 0.1)    // once for each request
+            for (retry = 0; retry < 3 && outcome == TIMEOUT && tokens >= 1; retry++)
+                tokens -= 1; sleep(random(200 ms << retry)); outcome = attempt()
+            """);
+    static final Variant SHEDDING =
+            Variant.right("shedding", "a bounded queue", "attempt(): if (queue.size >= 3 * pool.size) return REFUSED");
     static final Variant BREAKER = Variant.right("breaker", "a circuit breaker", """
-            after 5 time-outs in a row: refuse all attempts for 1 s,
-            then let one through; its answer closes the breaker
+            attempt(): if (timeOutsInRow >= 5 && now() < openUntil) return REFUSED
+                       if (timeOutsInRow >= 5) openUntil = now() + 1 s    // one probe
             """);
 
     private static final long SECOND = 1_000_000_000;
@@ -274,7 +277,8 @@ public record RetryStorm(Duration service) implements ComparedWorkload {
                     }
                 });
         if (lasts) {
-            result.conclude("the server is healthy and fully busy, and its answers come too late");
+            result.conclude("the server is healthy and fully busy, and its answers come too late")
+                    .instanceOf(ANOMALY, "An outage must end when its cause does.");
         }
     }
 

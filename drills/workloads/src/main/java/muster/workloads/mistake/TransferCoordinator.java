@@ -40,16 +40,21 @@ final class TransferCoordinator {
         String name = values.isEmpty() ? "" : "'{t%d}'".formatted(Long.parseLong(values.getFirst()));
         String debit = "UPDATE {accounts} SET balance = balance - 1 WHERE id = " + OPEN_ACCOUNT;
         return switch (function) {
-            case "prepare-debit" -> new Request("BEGIN; %s; PREPARE TRANSACTION %s".formatted(debit, name), List.of());
+            case "prepare-debit" -> new Request("BEGIN; %s;\nPREPARE TRANSACTION %s".formatted(debit, name), List.of());
             case "prepare-credit" ->
                 new Request(
-                        "BEGIN; UPDATE {accounts} SET balance = balance + 1 WHERE id = ?; PREPARE TRANSACTION " + name,
+                        "BEGIN; UPDATE {accounts} SET balance = balance + 1 WHERE id = ?;\nPREPARE TRANSACTION " + name,
                         List.of(values.getLast()));
             case "commit-prepared" -> new Request("COMMIT PREPARED " + name, List.of());
             case "rollback-prepared" -> new Request("ROLLBACK PREPARED " + name, List.of());
-            case "debit" -> new Request("WITH sent AS (INSERT INTO {outbox} VALUES (?, ?)) " + debit, values);
+            case "debit" -> new Request("WITH sent AS (INSERT INTO {outbox} VALUES (?, ?))\n" + debit, values);
             default -> new Request(sql(function), values);
         };
+    }
+
+    /** Returns the statement of a function for a page, behind the name of the server that runs it. */
+    static String code(String server, String function) {
+        return server + ": " + request(function, List.of("1", "1")).text().replace("\n", "\n   ");
     }
 
     private static String sql(String function) {
@@ -69,7 +74,8 @@ final class TransferCoordinator {
                 "SELECT string_agg(substr(gid, length('{t}') + 1), ' ') FROM pg_prepared_xacts WHERE gid ~ ('^{t}' || '[0-9]+$')";
             case "read-outbox" -> "SELECT string_agg(transfer || ':' || account, ' ') FROM {outbox}";
             case "credit" -> """
-                WITH fresh AS (INSERT INTO {inbox} VALUES (?) ON CONFLICT DO NOTHING RETURNING 1)
+                WITH fresh AS (INSERT INTO {inbox} VALUES (?)
+                      ON CONFLICT DO NOTHING RETURNING 1)
                 UPDATE {accounts} SET balance = balance + 1 FROM fresh WHERE id = ?""";
             case "confirm" -> "DELETE FROM {outbox} WHERE transfer = ?";
             case "refund" -> """

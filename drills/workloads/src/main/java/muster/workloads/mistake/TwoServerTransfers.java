@@ -43,21 +43,36 @@ public record TwoServerTransfers() implements ComparedWorkload {
 
     private static final String BLOCKED = "blocked writes";
 
-    static final Variant TWO_PHASE = Variant.wrong("two-phase", "two-phase commit", List.of(BLOCKED), """
-            A, B: UPDATE accounts ...; PREPARE TRANSACTION 't1'
-            -- the coordinator dies
-            A, B: COMMIT PREPARED 't1'
-            """);
-    static final Variant MID_COMMIT =
-            Variant.wrong("two-phase-mid-commit", "two-phase commit and a later death", List.of(BLOCKED), """
-            A: COMMIT PREPARED 't1'  -- the coordinator dies before B's
-            """);
-    static final Variant SAGA = Variant.right("saga", "a saga", """
-            A: UPDATE accounts ...; INSERT INTO outbox ...; COMMIT
-            -- the coordinator dies
-            B: INSERT INTO inbox ... ON CONFLICT DO NOTHING; UPDATE ...; COMMIT
-            A: DELETE FROM outbox ...; refund if B refused; COMMIT
-            """);
+    private static final String DEATH = "-- the coordinator dies";
+
+    static final Variant TWO_PHASE = Variant.wrong(
+            "two-phase",
+            "two-phase commit",
+            List.of(BLOCKED),
+            Variant.sql(
+                    TransferCoordinator.code("A", "prepare-debit"),
+                    TransferCoordinator.code("B", "prepare-credit"),
+                    TransferCoordinator.code("A", "decide"),
+                    DEATH,
+                    TransferCoordinator.code("A, B", "commit-prepared")));
+    static final Variant MID_COMMIT = Variant.wrong(
+            "two-phase-mid-commit",
+            "two-phase commit and a later death",
+            List.of(BLOCKED),
+            Variant.sql(
+                    TransferCoordinator.code("A", "commit-prepared"),
+                    DEATH,
+                    TransferCoordinator.code("B", "commit-prepared")));
+    static final Variant SAGA = Variant.right(
+            "saga",
+            "a saga",
+            Variant.sql(
+                    TransferCoordinator.code("A", "debit"),
+                    DEATH,
+                    TransferCoordinator.code("B", "credit"),
+                    TransferCoordinator.code("A", "confirm"),
+                    "-- or, if B refused:",
+                    TransferCoordinator.code("A", "refund")));
 
     private static final Duration OBSERVE_EVERY = Duration.ofMillis(100);
 
@@ -181,6 +196,9 @@ public record TwoServerTransfers() implements ComparedWorkload {
                 history.of("final-probe").stream().anyMatch(probe -> probe.refused(RefusalCode.LOCK_TIMEOUT));
         boolean staysWrong = !sum.get().equals("0");
         deaths.stream().findFirst().ifPresent(dead -> show(history, result, dead, probes, wrong));
+        if (!blocked.isEmpty()) {
+            result.instanceOf(BLOCKED, "A healthy server must not wait for a coordinator that is dead.");
+        }
         String summary = "%s and the sum %s"
                 .formatted(
                         blocked.isEmpty()

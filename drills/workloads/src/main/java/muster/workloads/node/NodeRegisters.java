@@ -262,7 +262,9 @@ public record NodeRegisters(int keys, Duration outage) implements NodeWorkload {
                 return new Verdict.Undecided("not measured", "No write was acknowledged.");
             }
             String text = "No node acknowledged a write for %s, from %s on."
-                    .formatted(gap.describe(), Quantities.moment(gap.window().fromNanos()));
+                    .formatted(
+                            gap.describe(),
+                            Quantities.moment(evidence, gap.window().fromNanos()));
             if (gap.leastNanos() > atMost.toNanos()) {
                 return new Verdict.Broken(gap.describe(), text, List.of());
             }

@@ -199,7 +199,7 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
                                         .formatted(
                                                 add.argument(),
                                                 add.endpoint(),
-                                                Quantities.moment(add.sentNanos()),
+                                                Quantities.moment(evidence, add.sentNanos()),
                                                 last.entrySet().stream()
                                                         .filter(node ->
                                                                 !node.getValue().contains(add.argument()))

@@ -78,7 +78,7 @@ public record ClockGrows() implements WorkloadCheck {
                                         LogicalTime.of(earlier).orElseThrow().text()),
                         "The clock of %s does not grow. Add 1 to it before each message that you send."
                                 .formatted(sent.node()),
-                        List.of(describe(earlier), describe(sent)));
+                        List.of(describe(evidence, earlier), describe(evidence, sent)));
             }
         }
         if (compared == 0) {
@@ -99,13 +99,13 @@ public record ClockGrows() implements WorkloadCheck {
                         && fromNanos < fault.untilNanos());
     }
 
-    static String describe(NodeEvent.Sent sent) {
+    static String describe(Evidence evidence, NodeEvent.Sent sent) {
         return "%s sends %s to %s with clock %s at %s"
                 .formatted(
                         sent.node(),
                         sent.type(),
                         sent.to(),
                         LogicalTime.of(sent).map(LogicalTime::text).orElse("none"),
-                        Quantities.moment(sent.atNanos()));
+                        Quantities.moment(evidence, sent.atNanos()));
     }
 }

@@ -82,7 +82,7 @@ public record HappensBefore() implements WorkloadCheck {
                     if (!LogicalTime.of(sent)
                             .orElseThrow()
                             .after(LogicalTime.of(cause).orElseThrow())) {
-                        return broken(cause, sent);
+                        return broken(evidence, cause, sent);
                     }
                 }
                 checked += causes.size();
@@ -100,7 +100,7 @@ public record HappensBefore() implements WorkloadCheck {
                                         Quantities.grouped(concurrent(trace).size()) + " were")));
     }
 
-    private static Verdict broken(NodeEvent.Sent cause, NodeEvent.Sent sent) {
+    private static Verdict broken(Evidence evidence, NodeEvent.Sent cause, NodeEvent.Sent sent) {
         LogicalTime received = LogicalTime.of(cause).orElseThrow();
         LogicalTime own = LogicalTime.of(sent).orElseThrow();
         return new Verdict.Broken(
@@ -113,7 +113,7 @@ public record HappensBefore() implements WorkloadCheck {
                                         : "ignores the clocks that it receives",
                                 received.text(),
                                 own.text()),
-                List.of(ClockGrows.describe(cause), ClockGrows.describe(sent)));
+                List.of(ClockGrows.describe(evidence, cause), ClockGrows.describe(evidence, sent)));
     }
 
     @Override
@@ -122,24 +122,24 @@ public record HappensBefore() implements WorkloadCheck {
         int step = Math.max(1, pairs.size() / EXAMPLES);
         List<CheckFigures.Row> rows = IntStream.iterate(0, index -> index < pairs.size(), index -> index + step)
                 .limit(EXAMPLES)
-                .mapToObj(index ->
-                        row(pairs.get(index).getFirst(), pairs.get(index).getLast()))
+                .mapToObj(index -> row(
+                        evidence, pairs.get(index).getFirst(), pairs.get(index).getLast()))
                 .toList();
         return rows.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new CheckFigures(List.of("Concurrent sends", "Clocks", "The clocks say"), rows));
     }
 
-    private static CheckFigures.Row row(NodeEvent.Sent first, NodeEvent.Sent second) {
+    private static CheckFigures.Row row(Evidence evidence, NodeEvent.Sent first, NodeEvent.Sent second) {
         LogicalTime one = LogicalTime.of(first).orElseThrow();
         LogicalTime other = LogicalTime.of(second).orElseThrow();
         return new CheckFigures.Row(List.of(
                 "%s at %s, %s at %s"
                         .formatted(
                                 first.node(),
-                                Quantities.moment(first.atNanos()),
+                                Quantities.moment(evidence, first.atNanos()),
                                 second.node(),
-                                Quantities.moment(second.atNanos())),
+                                Quantities.moment(evidence, second.atNanos())),
                 "%s, %s".formatted(one.text(), other.text()),
                 other.after(one)
                         ? first.node() + " first"

@@ -179,7 +179,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck, Check.Lim
                             .formatted(terms),
                     List.of("types of message: " + types));
         }
-        Optional<Verdict> abandoned = abandonedElection(trace);
+        Optional<Verdict> abandoned = abandonedElection(evidence, trace);
         if (abandoned.isPresent()) {
             return abandoned.get();
         }
@@ -194,7 +194,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck, Check.Lim
      * Finds a last election that nobody won. Votes may be in a form that Muster does not read, so that needs proof: too many nodes stood, or
      * all fell silent, which a leader does not.
      */
-    private Optional<Verdict> abandonedElection(NodeTrace trace) {
+    private Optional<Verdict> abandonedElection(Evidence evidence, NodeTrace trace) {
         List<NodeEvent.Sent> requests = trace.voteRequests();
         if (requests.isEmpty()) {
             return Optional.empty();
@@ -234,7 +234,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck, Check.Lim
                                 Quantities.length(waited)),
                 stood.entrySet().stream()
                         .map(node -> "%s stands in term %d at %s"
-                                .formatted(node.getKey(), term, Quantities.moment(node.getValue())))
+                                .formatted(node.getKey(), term, Quantities.moment(evidence, node.getValue())))
                         .toList()));
     }
 }

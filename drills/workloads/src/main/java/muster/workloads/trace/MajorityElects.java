@@ -54,7 +54,7 @@ public record MajorityElects() implements WorkloadCheck {
                         "%d of %d".formatted(reached.size(), voters),
                         "%s became the leader of term %d without a majority: with itself, it had heard from %d of %d nodes, and needs %d."
                                 .formatted(claim.node(), claim.term(), reached.size(), voters, quorum.needed()),
-                        List.of(claim.describe(), "it could have the votes of " + String.join(", ", reached)));
+                        List.of(claim.describe(evidence), "it could have the votes of " + String.join(", ", reached)));
             }
         }
         String measured = Quantities.count(claims.size(), "election");

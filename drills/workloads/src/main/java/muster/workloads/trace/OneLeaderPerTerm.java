@@ -41,7 +41,7 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
 
         List<LeaderClaim> claims = trace.claims();
         List<NodeEvent.Sent> votes = trace.votes();
-        Optional<Verdict> twice = secondVote(trace, votes);
+        Optional<Verdict> twice = secondVote(evidence, trace, votes);
         Map<Long, LeaderClaim> leaders = new HashMap<>();
         for (LeaderClaim claim : claims) {
             LeaderClaim first = leaders.putIfAbsent(claim.term(), claim);
@@ -59,7 +59,7 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
                                                 : twice.map(Verdict::why)
                                                         .orElse(
                                                                 "A leader needs the votes of a majority, and a node has one vote in each term.")),
-                        List.of(first.describe(), claim.describe()));
+                        List.of(first.describe(evidence), claim.describe(evidence)));
             }
         }
         return twice.orElseGet(() ->
@@ -82,7 +82,7 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
     }
 
     /** A candidate votes for itself, whether it stands before or after it has voted for another node. */
-    private static Optional<Verdict> secondVote(NodeTrace trace, List<NodeEvent.Sent> granted) {
+    private static Optional<Verdict> secondVote(Evidence evidence, NodeTrace trace, List<NodeEvent.Sent> granted) {
         Map<Ballot, Vote> votes = new HashMap<>();
         List<NodeEvent.Started> starts = trace.of(NodeEvent.Started.class).toList();
         List<NodeEvent.Sent> all = Stream.concat(trace.voteRequests().stream(), granted.stream())
@@ -98,13 +98,13 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
                         .anyMatch(start -> start.node().equals(sent.node())
                                 && start.atNanos() > first.atNanos()
                                 && start.atNanos() < second.atNanos());
-                return Optional.of(broken(ballot, first, second, restarted));
+                return Optional.of(broken(evidence, ballot, first, second, restarted));
             }
         }
         return Optional.empty();
     }
 
-    private static Verdict broken(Ballot ballot, Vote first, Vote second, boolean restarted) {
+    private static Verdict broken(Evidence evidence, Ballot ballot, Vote first, Vote second, boolean restarted) {
         return new Verdict.Broken(
                 "two votes in term " + ballot.term(),
                 (restarted
@@ -115,7 +115,8 @@ public record OneLeaderPerTerm() implements WorkloadCheck {
                         .formatted(ballot.voter(), ballot.term()),
                 Stream.of(first, second)
                         .map(vote -> "%s votes for %s at %s"
-                                .formatted(ballot.voter(), vote.candidate(), Quantities.moment(vote.atNanos())))
+                                .formatted(
+                                        ballot.voter(), vote.candidate(), Quantities.moment(evidence, vote.atNanos())))
                         .toList());
     }
 }

@@ -30,7 +30,7 @@ public record ProgramRuns() implements WorkloadCheck {
         if (failed.isPresent()) {
             NodeEvent.Failed first = failed.get();
             return new Verdict.Broken(
-                    "failed at " + Quantities.moment(first.atNanos()),
+                    "failed at " + Quantities.moment(evidence, first.atNanos()),
                     "%s. Next: %s.".formatted(first.what(), first.advice()),
                     first.log());
         }

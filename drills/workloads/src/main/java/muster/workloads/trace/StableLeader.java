@@ -88,7 +88,10 @@ public record StableLeader() implements WorkloadCheck {
                         measured,
                         "The nodes elected a new leader although nothing had failed. Send heartbeats several times within the"
                                 + " election timeout, and restart that timeout at each.",
-                        needless.stream().limit(10).map(LeaderClaim::describe).toList());
+                        needless.stream()
+                                .limit(10)
+                                .map(claim -> claim.describe(evidence))
+                                .toList());
     }
 
     private static boolean stalledBefore(Evidence evidence, LeaderClaim claim) {

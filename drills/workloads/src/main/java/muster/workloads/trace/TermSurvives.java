@@ -44,7 +44,11 @@ public record TermSurvives() implements WorkloadCheck {
                                             trace.keepsNothingOnDisk() ? "The program keeps nothing on disk: " : "",
                                             sent.node()),
                             List.of("%s sent term %d before its restart, and term %d at %s"
-                                    .formatted(sent.node(), before, sent.term(), Quantities.moment(sent.atNanos()))));
+                                    .formatted(
+                                            sent.node(),
+                                            before,
+                                            sent.term(),
+                                            Quantities.moment(evidence, sent.atNanos()))));
                 }
                 // No term is lower than 0.
                 seen += before == null || before <= 0 ? 0 : 1;

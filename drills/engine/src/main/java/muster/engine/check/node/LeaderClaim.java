@@ -1,6 +1,7 @@
 package muster.engine.check.node;
 
 import muster.engine.check.Quantities;
+import muster.engine.evidence.Evidence;
 
 /**
  * The first sign that one process of a node leads in a term.
@@ -9,7 +10,7 @@ import muster.engine.check.Quantities;
  */
 public record LeaderClaim(String node, long term, long atNanos, long startedNanos) {
     /** Returns a text such as "n2 leads in term 3 from 4.120 s on". */
-    public String describe() {
-        return "%s leads in term %d from %s on".formatted(node, term, Quantities.moment(atNanos));
+    public String describe(Evidence evidence) {
+        return "%s leads in term %d from %s on".formatted(node, term, Quantities.moment(evidence, atNanos));
     }
 }

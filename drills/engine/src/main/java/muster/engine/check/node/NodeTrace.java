@@ -210,7 +210,8 @@ public final class NodeTrace {
                                 most.getKey(),
                                 Quantities.length(nanos),
                                 truncated
-                                        ? ", and Muster records none after " + Quantities.moment(knownUntilNanos())
+                                        ? ", and Muster records none after "
+                                                + Quantities.moment(evidence, knownUntilNanos())
                                         : ""));
     }
 
@@ -221,7 +222,7 @@ public final class NodeTrace {
             return new Verdict.Undecided(
                     verdict.measured(),
                     "It held until %s; the nodes sent more messages than Muster records."
-                            .formatted(Quantities.moment(knownUntilNanos())));
+                            .formatted(Quantities.moment(evidence, knownUntilNanos())));
         }
         return IncompleteRun.judged(evidence, unlessFailed(verdict));
     }

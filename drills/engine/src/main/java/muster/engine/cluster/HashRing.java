@@ -1,4 +1,4 @@
-package muster.nodes.reference;
+package muster.engine.cluster;
 
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -10,12 +10,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** Consistent hashing with virtual nodes (Karger and others 1997): a key belongs to the first point at or after its hash. */
-final class HashRing {
+public final class HashRing {
     private static final int POINTS_PER_NODE = 200;
 
     private final NavigableMap<Long, String> points = new TreeMap<>();
 
-    HashRing(List<String> nodes) {
+    public HashRing(List<String> nodes) {
         for (String node : nodes) {
             for (int point = 0; point < POINTS_PER_NODE; point++) {
                 points.put(hash(node + "#" + point), node);
@@ -24,7 +24,7 @@ final class HashRing {
     }
 
     /** Returns the nodes in the order in which they follow a key on the ring, each once: Dynamo's preference list. */
-    List<String> preference(String key, int length) {
+    public List<String> preference(String key, int length) {
         Set<String> found = new LinkedHashSet<>();
         long hash = hash(key);
         for (Map<Long, String> arc : List.of(points.tailMap(hash, true), points.headMap(hash, false))) {
