@@ -34,7 +34,7 @@ trial_begin() {
     fi
     mkdir -m 700 "$copy"
     chown --reference="$data" "$copy"
-    if ! response=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast \
+    if ! response=$(as_server "$postgres_folder/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-sync --no-manifest \
         --dbname="host=$address port=5432 user=repl" 2>&1); then
         echo "$name: no copy of its data can be made: $(failure_reason)" >&2
         end_copy

@@ -127,7 +127,7 @@ trial_begin() {
     [ "$size" -lt "$free" ] || cannot_try "a copy of its data takes $(megabytes "$size"), and $(megabytes "$free") are free"
     login "$@"
     as_owner mkdir "$copy" 2>/dev/null || { mkdir "$copy" && chown --reference="$data" "$copy"; }
-    response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-password 2>&1) ||
+    response=$(as_owner "${program%/*}/pg_basebackup" --pgdata="$copy" --wal-method=stream --checkpoint=fast --no-sync --no-password 2>&1) ||
         cannot_try "no copy can be made: $(failure_reason)"
     start_copy "$(cat "$record/superuser")" || cannot_try "no server starts on a copy: $(tail -n 1 "$trial/log")"
 }

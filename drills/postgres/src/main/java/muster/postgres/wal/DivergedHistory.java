@@ -37,6 +37,7 @@ public final class DivergedHistory implements AutoCloseable {
     private final DiskTable messages = new DiskTable(2);
 
     private final DiskTable extensions = new DiskTable(0);
+    private final WrittenPages pages = new WrittenPages();
     private final RowHistory rows = new RowHistory();
     private final Map<Long, PreparedTransaction> prepared = new LinkedHashMap<>();
 
@@ -58,6 +59,11 @@ public final class DivergedHistory implements AutoCloseable {
     /** Returns the oldest ID of the transactions that were committed after the fork; 0 if there is none. */
     public long oldestXid() {
         return oldestXid;
+    }
+
+    /** Returns the pages whose rows may have changed. */
+    public WrittenPages pages() {
+        return pages;
     }
 
     /** Returns the LSN up to which the WAL was read. */

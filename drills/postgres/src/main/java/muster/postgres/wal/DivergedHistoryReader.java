@@ -50,6 +50,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
     private final TimelineHistory ancestry;
     private final int segmentBytes;
     private final int statisticsBytes;
+    private final long fork;
     private long taken;
 
     /**
@@ -62,6 +63,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
         this.ancestry = ancestry;
         this.segmentBytes = segmentBytes;
         this.statisticsBytes = major < LONG_STATISTICS_MAJOR ? 12 : 16;
+        this.fork = fork.lsn();
         this.taken = fork.lsn();
     }
 
@@ -74,7 +76,9 @@ public final class DivergedHistoryReader implements AutoCloseable {
      */
     public DivergedHistory read(WalFiles files, long until) throws SQLException, MissingWalException {
         if (diverged.end() < until) {
-            new WalReader(files, ancestry, segmentBytes).read(taken, until, this::take);
+            WalReader log = new WalReader(files, ancestry, segmentBytes);
+            log.read(taken, until, this::take);
+            diverged.pages().addBefore(log, fork, diverged.oldestXid());
             diverged.readTo(until);
         }
         return diverged;
@@ -90,6 +94,7 @@ public final class DivergedHistoryReader implements AutoCloseable {
             return;
         }
         taken = record.end();
+        diverged.pages().add(record);
         switch (record.manager()) {
             case WalRecord.TRANSACTION -> transaction(record);
             case WalRecord.HEAP -> heap(record);

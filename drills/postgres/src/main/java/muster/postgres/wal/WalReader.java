@@ -4,7 +4,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import muster.engine.error.ClusterException;
 import muster.postgres.error.PostgresError;
@@ -66,6 +69,29 @@ final class WalReader {
                     ? at + (segmentBytes - at % segmentBytes) % segmentBytes
                     : end;
         }
+    }
+
+    /**
+     * Searches the files backwards for the last record that matches. A record that spans two files is not found.
+     *
+     * @throws MissingWalException if a file is missing, or that of {@code from} is searched, before one is found
+     */
+    WalRecord last(long from, long until, Predicate<WalRecord> wanted) throws SQLException, MissingWalException {
+        List<WalRecord> found = new ArrayList<>();
+        long end = until;
+        while (found.isEmpty()) {
+            if (end <= from) {
+                throw new MissingWalException("before the first");
+            }
+            long begin = (end - 1) / segmentBytes * segmentBytes;
+            read(begin, end, record -> {
+                if (wanted.test(record)) {
+                    found.add(record);
+                }
+            });
+            end = begin;
+        }
+        return found.getLast();
     }
 
     /** Skips the rest of a record that began in the previous file. */

@@ -18,6 +18,7 @@ record WalRecord(long start, long end, long xid, int manager, int info, List<Blo
 
     static final int XLOG = 0;
     static final int TRANSACTION = 1;
+    static final int STANDBY = 8;
     static final int HEAP2 = 9;
     static final int HEAP = 10;
     static final int GENERIC = 20;

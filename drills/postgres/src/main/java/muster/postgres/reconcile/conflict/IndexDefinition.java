@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.postgres.reconcile.survey.ComparedPages;
 import muster.postgres.reconcile.table.ComparedTable;
 import muster.postgres.reconcile.table.ComparedTable.Column;
 import muster.postgres.reconcile.table.DifferingRow;
@@ -89,17 +90,16 @@ record IndexDefinition(String predicate, List<Column> parts, boolean complete, b
         return "CASE WHEN (%1$s) IS DISTINCT FROM NULL THEN pg_catalog.format('%%s', %1$s) END".formatted(part.name());
     }
 
-    /** Passes the key and the indexed values of each row that can violate the index. */
-    void evaluate(Connection connection, ComparedTable table, BiConsumer<List<String>, List<String>> consumer)
+    /** Passes the key and the indexed values of each row on these pages that can violate the index. */
+    void evaluate(Connection connection, ComparedPages pages, BiConsumer<List<String>, List<String>> consumer)
             throws SQLException {
-        String query = "SELECT %s FROM %s WHERE %s"
-                .formatted(
-                        Stream.concat(
-                                        table.key().stream().map(Column::keyText),
-                                        parts.stream().map(IndexDefinition::text))
-                                .collect(Collectors.joining(", ")),
-                        table.source(),
-                        predicate);
+        ComparedTable table = pages.table();
+        String query = pages.select(
+                Stream.concat(
+                                table.key().stream().map(Column::keyText),
+                                parts.stream().map(IndexDefinition::text))
+                        .collect(Collectors.joining(", ")),
+                predicate);
         try (Statement statement = connection.createStatement()) {
             statement.setFetchSize(FETCHED_ROWS);
             try (ResultSet row = statement.executeQuery(query)) {

@@ -3,7 +3,9 @@ package muster.postgres.reconcile.conflict;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,6 +24,22 @@ final class UncomparedRows {
 
     private static final int FETCHED_ROWS = 500;
     private static final int SAMPLED_ROWS = 2_000;
+
+    /** Sorting a whole table for a sample takes long, so the pages at its end are tried first. The second number stands for all. */
+    private static final List<Long> SAMPLED_PAGES = List.of(4_096L, 0xFFFF_FFFFL);
+
+    private enum End {
+        FIRST,
+        LAST;
+
+        /** A SQL condition for the rows on so many pages at this end of a table. */
+        String within(ComparedTable table, long pages) {
+            return this == FIRST
+                    ? "ctid < '(%d,0)'::pg_catalog.tid".formatted(pages)
+                    : "ctid >= (SELECT pg_catalog.format('(%%s,0)', greatest(0, pg_catalog.pg_relation_size(%s) / 8192 - %d))::pg_catalog.tid)"
+                            .formatted(SqlText.literal(table.quoted()), pages);
+        }
+    }
 
     /** What one server did to a row after the fork. */
     enum Age {
@@ -47,14 +65,25 @@ final class UncomparedRows {
     /** Like {@link #read}, for the physically first and last rows that have a value. These are mostly the oldest and the newest. */
     static void sample(ServerSnapshot server, ComparedTable table, String name, ValueConsumer consumer)
             throws SQLException {
-        for (String order : List.of("ASC", "DESC")) {
-            read(
-                    server,
-                    table,
-                    name,
-                    column -> "WHERE %s IS DISTINCT FROM NULL ORDER BY %s %s LIMIT %d"
-                            .formatted(column.quoted(), ComparedTable.PLACE, order, SAMPLED_ROWS),
-                    consumer);
+        for (End end : End.values()) {
+            List<Map.Entry<String, Age>> rows = new ArrayList<>();
+            for (int i = 0; i < SAMPLED_PAGES.size() && rows.size() < SAMPLED_ROWS; i++) {
+                String near = end.within(table, SAMPLED_PAGES.get(i));
+                rows.clear();
+                read(
+                        server,
+                        table,
+                        name,
+                        column -> "WHERE %s AND %s IS DISTINCT FROM NULL ORDER BY %s %s LIMIT %d"
+                                .formatted(
+                                        near,
+                                        column.quoted(),
+                                        ComparedTable.PLACE,
+                                        end == End.FIRST ? "ASC" : "DESC",
+                                        SAMPLED_ROWS),
+                        (value, age) -> rows.add(Map.entry(value, age)));
+            }
+            rows.forEach(row -> consumer.take(row.getKey(), row.getValue()));
         }
     }
 

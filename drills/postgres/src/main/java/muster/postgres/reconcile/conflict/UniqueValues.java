@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import muster.postgres.disk.DiskTable;
+import muster.postgres.reconcile.survey.ComparedPages;
 import muster.postgres.reconcile.survey.SplitBrainSurvey;
 import muster.postgres.reconcile.table.ComparedTable;
 import muster.postgres.reconcile.table.DifferingRow;
@@ -65,10 +66,11 @@ final class UniqueValues implements AutoCloseable {
         if (index.isEmpty() || !index.equals(IndexDefinition.read(survey.here().in(database), table, unique.index()))) {
             return;
         }
+        ComparedPages pages = ComparedPages.of(table, survey.here(), survey.there());
         for (String side : List.of(HERE, THERE)) {
             index.get()
                     .evaluate(
-                            (side.equals(HERE) ? survey.here() : survey.there()).in(database), table, (key, values) -> {
+                            (side.equals(HERE) ? survey.here() : survey.there()).in(database), pages, (key, values) -> {
                                 if (differing.contains(key(table, key))) {
                                     indexed.put(
                                             place(unique, side, key), ValueHash.of(unique.index(), List.of(), values));

@@ -1,6 +1,5 @@
 package muster.postgres.reconcile.salvage;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,10 +20,13 @@ final class SalvageScript implements AutoCloseable {
     private static final String CALL = "CALL pg_temp.write_";
 
     private final InputStream in;
+    private final byte[] buffer = new byte[1 << 16];
+    private int position;
+    private int filled;
     private int lines;
 
     SalvageScript(Path file) throws IOException {
-        this.in = new BufferedInputStream(Files.newInputStream(file));
+        this.in = Files.newInputStream(file);
     }
 
     /**
@@ -62,17 +64,29 @@ final class SalvageScript implements AutoCloseable {
 
     /** A value can contain a carriage return, which ends no line for psql. */
     private @Nullable String line() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        int next = in.read();
-        if (next < 0) {
+        if (!fill()) {
             return null;
         }
-        while (next >= 0 && next != '\n') {
-            bytes.write(next);
-            next = in.read();
-        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        do {
+            int from = position;
+            while (position < filled && buffer[position] != '\n') {
+                position++;
+            }
+            bytes.write(buffer, from, position - from);
+        } while (position == filled && fill());
+        position++;
         lines++;
         return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Reads on if the buffer is used up. Returns false at the end of the file. */
+    private boolean fill() throws IOException {
+        if (position >= filled) {
+            position = 0;
+            filled = in.read(buffer);
+        }
+        return filled > 0;
     }
 
     @Override

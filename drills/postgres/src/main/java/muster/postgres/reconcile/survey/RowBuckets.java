@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.BitSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.DoubleConsumer;
 import muster.postgres.connection.SingleRowQuery;
 import muster.postgres.reconcile.table.ComparedTable;
@@ -15,11 +16,12 @@ import muster.postgres.reconcile.table.SqlText;
  * Divides a table's rows into groups by a hash of their keys, in the same way on both servers. Unlike key ranges, hash groups need no
  * ordering or values of the key's type, so that comparing them runs no code that a database user defined.
  *
+ * @param pages the pages whose rows are divided
  * @param count the number of groups; a power of two
  * @param differing the groups in which the two servers differ, or to which both may have written after the fork
  * @param bytes the total size of the rows in these groups on both servers
  */
-record RowBuckets(int count, BitSet differing, long bytes) {
+record RowBuckets(ComparedPages pages, int count, BitSet differing, long bytes) {
 
     private static final long BYTES_EACH = 64 << 10;
 
@@ -46,19 +48,18 @@ record RowBuckets(int count, BitSet differing, long bytes) {
     }
 
     /**
-     * Finds the groups that differ. Reads each server's table once.
+     * Finds the groups that differ. Reads each server's pages once.
      *
      * @param progress receives how much of the tables is read, from 0 to 1
      */
-    static RowBuckets differing(ComparedTable table, TableWrites here, TableWrites there, DoubleConsumer progress)
+    static RowBuckets differing(ComparedPages pages, TableWrites here, TableWrites there, DoubleConsumer progress)
             throws SQLException {
         long changes = here.rows() + there.rows();
-        long size = Math.max(size(table, here.connection()), size(table, there.connection()));
-        long wanted = Math.clamp(Math.max(size / BYTES_EACH, changes * FOR_EACH_CHANGE), 1, MOST);
+        long wanted = Math.clamp(Math.max(pages.bytes() / BYTES_EACH, changes * FOR_EACH_CHANGE), 1, MOST);
         int count = Math.toIntExact(Long.highestOneBit(wanted));
         // Both tables are read at about the same speed.
         ParallelQuery.Answers<Groups> groups = ParallelQuery.ask(
-                () -> new Scan(table, count, here).read(progress), () -> new Scan(table, count, there).read(_ -> {}));
+                () -> new Scan(pages, count, here).read(progress), () -> new Scan(pages, count, there).read(_ -> {}));
         BitSet differing = new BitSet(count);
         long bytes = 0;
         for (int i = 0; i < count; i++) {
@@ -68,7 +69,7 @@ record RowBuckets(int count, BitSet differing, long bytes) {
                 bytes += (long) groups.here().bytes[i] + groups.there().bytes[i];
             }
         }
-        return new RowBuckets(count, differing, bytes);
+        return new RowBuckets(pages, count, differing, bytes);
     }
 
     /** A SQL expression for the group of a row. */
@@ -100,7 +101,7 @@ record RowBuckets(int count, BitSet differing, long bytes) {
     }
 
     /** Reads one server's table part by part, so that its progress is known. */
-    private record Scan(ComparedTable table, int count, TableWrites writes) {
+    private record Scan(ComparedPages pages, int count, TableWrites writes) {
 
         private static final long PART_BYTES = 16L << 20;
 
@@ -108,43 +109,30 @@ record RowBuckets(int count, BitSet differing, long bytes) {
         private static final int MOST_GROUPS = 1 << 22;
 
         Groups read(DoubleConsumer progress) throws SQLException {
-            Connection connection = writes.connection();
-            long size = size(table, connection);
-            long parts = Math.clamp(size / PART_BYTES, 1, Math.max(1, MOST_GROUPS / count));
+            List<ComparedPages> parts =
+                    pages.split(Math.clamp(pages.bytes() / PART_BYTES, 1, Math.max(1, MOST_GROUPS / count)));
             Groups groups = new Groups(count);
-            try (Statement statement = connection.createStatement()) {
-                long pages = size / blockBytes(statement);
+            try (Statement statement = writes.connection().createStatement()) {
                 statement.execute("SET LOCAL work_mem = '64MB'");
                 statement.setFetchSize(FETCHED_GROUPS);
-                for (long part = 0; part < parts; part++) {
-                    // The last part has no end: the size above does not count all pages that a table can have.
-                    String condition = "ctid >= '(%d,0)'::pg_catalog.tid".formatted(part * pages / parts)
-                            + (part == parts - 1
-                                    ? ""
-                                    : " AND ctid < '(%d,0)'::pg_catalog.tid".formatted((part + 1) * pages / parts));
-                    add(statement, parts == 1 ? "true" : condition, groups);
-                    progress.accept((part + 1.0) / parts);
+                for (int i = 0; i < parts.size(); i++) {
+                    add(statement, parts.get(i), groups);
+                    progress.accept((i + 1.0) / parts.size());
                 }
             }
             return groups;
         }
 
-        private static long blockBytes(Statement statement) throws SQLException {
-            try (ResultSet row =
-                    SingleRowQuery.one(statement, "SELECT pg_catalog.current_setting('block_size')::pg_catalog.int8")) {
-                return row.getLong(1);
-            }
-        }
-
-        private void add(Statement statement, String condition, Groups groups) throws SQLException {
+        private void add(Statement statement, ComparedPages part, Groups groups) throws SQLException {
+            String columns = "%s AS bucket, %s AS line, %s AS written"
+                    .formatted(number(part.table(), count), ComparedTable.rowText(), writes.condition());
             // Sums of integers need less memory for each group than those of numerics.
             String query = """
                     SELECT bucket, count(*), sum((hash >> 32)::integer), sum((hash & 2147483647)::integer), sum(bytes), pg_catalog.bool_or(written)
                     FROM (SELECT bucket, pg_catalog.hashtextextended(line, 0) AS hash, pg_catalog.octet_length(line) AS bytes, written
-                          FROM (SELECT %s AS bucket, %s AS line, %s AS written FROM %s WHERE %s OFFSET 0) each_row OFFSET 0) each_hash
+                          FROM (%s) each_row OFFSET 0) each_hash
                     GROUP BY bucket
-                    """.formatted(
-                    number(table, count), ComparedTable.rowText(), writes.condition(), table.source(), condition);
+                    """.formatted(part.select(columns, "true"));
             try (ResultSet row = statement.executeQuery(query)) {
                 while (row.next()) {
                     int bucket = row.getInt(1);

@@ -33,6 +33,9 @@ final class RowReader {
     private static final int SYSTEM_COLUMNS = 5;
     private static final int FETCHED_ROWS = 500;
 
+    /** The columns of the query that hold the page and the line of a row. */
+    private static final String PLACE = "3, 4";
+
     private final ComparedTable table;
     private final Connection connection;
     private final @Nullable DivergedHistory diverged;
@@ -72,7 +75,7 @@ final class RowReader {
     Map<List<String>, Row> read(RowBuckets buckets) throws SQLException {
         Map<List<String>, Row> rows = new LinkedHashMap<>();
         try (Statement statement = statement();
-                ResultSet answer = statement.executeQuery(query(buckets) + " ORDER BY " + ComparedTable.PLACE)) {
+                ResultSet answer = statement.executeQuery(query(buckets) + " ORDER BY " + PLACE)) {
             while (answer.next()) {
                 add(answer, rows);
             }
@@ -85,8 +88,7 @@ final class RowReader {
         Statement statement = statement();
         boolean opened = false;
         try {
-            Groups groups = new Groups(
-                    statement, statement.executeQuery(query(buckets) + " ORDER BY 1, " + ComparedTable.PLACE));
+            Groups groups = new Groups(statement, statement.executeQuery(query(buckets) + " ORDER BY 1, " + PLACE));
             opened = true;
             return groups;
         } finally {
@@ -133,7 +135,7 @@ final class RowReader {
     }
 
     private String query(RowBuckets buckets) {
-        return "SELECT %s, xmin::text::bigint, (ctid::text::point)[0]::bigint, (ctid::text::point)[1]::integer,"
+        String columns = "%s, xmin::text::bigint, (ctid::text::point)[0]::bigint, (ctid::text::point)[1]::integer,"
                         .formatted(buckets.of(table))
                 + " CASE WHEN pg_catalog.current_setting('track_commit_timestamp') = 'on'"
                 + " THEN pg_catalog.pg_xact_commit_timestamp(xmin) END, "
@@ -141,8 +143,8 @@ final class RowReader {
                                 table.key().stream().map(ComparedTable.Column::keyText),
                                 table.columns().stream().map(ComparedTable.Column::text))
                         .map(this::value)
-                        .collect(Collectors.joining(", "))
-                + " FROM %s WHERE %s".formatted(table.source(), buckets.condition(table));
+                        .collect(Collectors.joining(", "));
+        return buckets.pages().select(columns, buckets.condition(table));
     }
 
     private String value(String text) {

@@ -16,9 +16,8 @@ import muster.postgres.reconcile.table.TableChecksum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one table on two servers. It first compares a digest of the whole table, unless the WAL shows changes of it, then digests of
- * {@link RowBuckets} of its rows, and finally reads only the rows of differing buckets. An unchanged table costs a single scan, and memory use is
- * bounded.
+ * Compares one table on two servers: first digests of {@link RowBuckets} of the rows on its {@link ComparedPages}, and then only the rows of
+ * differing buckets. Memory use is bounded. If all pages must be read and the WAL shows no change, a digest of the whole table comes first.
  */
 final class TableComparison {
 
@@ -53,11 +52,15 @@ final class TableComparison {
             throws SQLException {
         ServerSnapshot here = survey.here();
         ServerSnapshot there = survey.there();
+        ComparedPages pages = ComparedPages.of(table, here, there);
+        if (pages.ranges().isEmpty()) {
+            return;
+        }
         TableWrites ours = TableWrites.of(here, table);
         TableWrites theirs = TableWrites.of(there, table);
         TableCatalog.Entry own = here.catalog(table.database()).entry(table);
         TableCatalog.Entry other = there.catalog(table.database()).entry(table);
-        if (ours.rows() + theirs.rows() == 0) {
+        if (pages.whole() && ours.rows() + theirs.rows() == 0) {
             ParallelQuery.Answers<TableChecksum> digests = ParallelQuery.ask(
                     () -> TableChecksum.of(ours.connection(), own), () -> TableChecksum.of(theirs.connection(), other));
             if (digests.here().equals(digests.there())) {
@@ -65,7 +68,7 @@ final class TableComparison {
             }
         }
         // The rows are read a second time if some differ.
-        RowBuckets buckets = RowBuckets.differing(table, ours, theirs, part -> progress.accept(part / 2));
+        RowBuckets buckets = RowBuckets.differing(pages, ours, theirs, part -> progress.accept(part / 2));
         if (!buckets.differing().isEmpty()) {
             new TableComparison(survey, table, consumer, progress).read(buckets);
         }

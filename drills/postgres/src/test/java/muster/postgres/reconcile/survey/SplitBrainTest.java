@@ -1,5 +1,9 @@
 package muster.postgres.reconcile.survey;
 
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -89,8 +93,9 @@ class SplitBrainTest {
         }
     }
 
-    @Test
-    void largeTable_isComparedInParts() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT FROM large FOR UPDATE", "ALTER TABLE large ALTER text SET STATISTICS 1"})
+    void largeTable_isComparedInParts(String concernsEveryPage) throws Exception {
         try (TestPair pair = TestPair.start()) {
             pair.first()
                     .sql(
@@ -101,7 +106,7 @@ class SplitBrainTest {
             pair.promote();
             pair.first()
                     .sql(
-                            "UPDATE large SET text = 'first' WHERE id IN (1, 20000, 40000)",
+                            concernsEveryPage, "UPDATE large SET text = 'first' WHERE id IN (1, 20000, 40000)",
                             "INSERT INTO large VALUES (40001, 'last')");
             List<ComparisonProgress> progress = new ArrayList<>();
 
