@@ -556,6 +556,27 @@
         </plugins>
       </build>
     </profile>
+    <!-- The libraries in muster.jar, each with the licence that its POM names. See cli/launcher/dist.sh. -->
+    <profile>
+      <id>licences</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <!-- Later versions need a newer Maven than Debian 12 has. -->
+            <version>2.7.1</version>
+            <configuration>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>muster</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <force>true</force>
+              <outputDirectory>${project.build.directory}/licences</outputDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What the launcher builds: the command alone. Neither tests nor the libraries that only they need are fetched. -->
     <profile>
       <id>command</id>

@@ -57,6 +57,23 @@ write_manual() {
         echo 'source <(muster completion)' >"$tree/share/bash-completion/completions/muster"
 }
 
+# The profile "built" compiles nothing. Its phase only lets the modules find each other.
+write_copyright() {
+    mvn -B -ntp -f "$home/pom.xml" -P built,licences test-compile license:add-third-party && mkdir -p "$tree/share/doc/muster" || return 1
+    cat - "$home/cli/target/licences/THIRD-PARTY.txt" >"$tree/share/doc/muster/copyright" <<END
+Muster $version
+
+No licence has been chosen for Muster itself yet.
+
+lib/muster/runtime is a Java runtime: $(sed -n 's/^\(IMPLEMENTOR\|JAVA_VERSION\)="\(.*\)"/\2/p' "$java_home/release" | paste -sd ' ' -).
+Its licence: $(grep -m 1 . "$lib/runtime/legal/java.base/LICENSE" || echo 'see the JDK that it was made from').
+That text, its exceptions and the terms of its parts are in lib/muster/runtime/legal.
+
+lib/muster/lib/muster.jar contains the libraries below, each with the licence that it declares.
+The notices that they carry, also of code that they embed, are in that jar's META-INF.
+END
+}
+
 # Machine code in the cache would suit only processors like this machine's.
 train_runtime() {
     target="$lib/lib"
@@ -75,6 +92,7 @@ build_tree() {
     step "copying the program and its files" copy_files
     step "linking a Java runtime" link_runtime
     step "writing the manual pages" write_manual
+    step "listing the licences" write_copyright
     step "creating the start-up cache" train_runtime
     chmod -R u+w,a+rX,go-w "$tree"
     rm -rf "$dist/tools" "$dist/asciidoc" "$dist/manual"
@@ -124,11 +142,12 @@ package() {
 install_into() {
     if [ -d "$home/runtime" ]; then tree=${home%/lib/muster}; else build_tree; fi
     new="$1/lib/.muster.new"
-    rm -rf "$new" && mkdir -p "$1/lib" "$1/bin" "$1/share/man/man1" "$1/share/bash-completion/completions" &&
+    rm -rf "$new" && mkdir -p "$1/lib" "$1/bin" "$1/share/doc/muster" "$1/share/man/man1" "$1/share/bash-completion/completions" &&
         cp -RP --preserve=mode,timestamps "$tree/lib/muster" "$new" &&
         rm -rf "$1/lib/muster" && mv "$new" "$1/lib/muster" &&
         ln -sfn ../lib/muster/muster "$1/bin/muster" &&
         cp "$tree"/share/man/man1/muster*.1.gz "$1/share/man/man1/" &&
+        cp "$tree/share/doc/muster/copyright" "$1/share/doc/muster/" &&
         cp "$tree/share/bash-completion/completions/muster" "$1/share/bash-completion/completions/"
 }
 

@@ -42,8 +42,11 @@ as_user() {
 works() {
     export MUSTER_STATE_HOME="$scratch/shared/$1/.local/state/muster"
     install -d -o 65534 "$scratch/shared/$1"
-    as_user "$1" 'MUSTER_JAVA_OPTIONS=-XX:AOTMode=on muster --version'
-    check "$1: starts with its cache, and names its version and commit" all 'ended 0' silent 'printed "^muster [0-9.]*+[0-9a-f]\{8\}"'
+    as_user "$1" "MUSTER_JAVA_OPTIONS=-XX:AOTMode=on sh -ec 'muster --version; muster drills'"
+    check "$1: starts with its caches, and names its version and commit" all 'ended 0' silent 'printed "^muster [0-9.]*+[0-9a-f]\{8\}"'
+    inside "$1" 'cat "$(dirname "$(command -v muster)")/../share/doc/muster/copyright"'
+    check "$1: names the licences of its runtime and libraries, and no library of the tests" all 'printed "General Public License"' \
+        'printed "(BSD.*org.postgresql:postgresql:"' 'printed "(.*Apache.*io.etcd:jetcd-core:"' '! printed "junit\|Unknown license"'
     for name in etcd-leader-kill postgres-failover; do
         as_user "$1" "muster run $name --confirm lab"
         check "$1: $name loses nothing, has its effect, and is recovered" ran_soundly "$name"

@@ -48,7 +48,7 @@ public final class InstallCommand extends MusterCommand {
         context().launcher().installInto(root);
         Path bin = root.resolve("bin");
         Suggestion remove = Suggestion.of(
-                "(cd %s && rm -r bin/muster lib/muster \\\n"
+                "(cd %s && rm -r bin/muster lib/muster share/doc/muster \\\n"
                         + "  share/man/man1/muster*.1.gz share/bash-completion/completions/muster)",
                 root);
         Installation installation = new Installation(bin.resolve("muster").toString(), remove.toString());
