@@ -45,9 +45,6 @@ enter_cluster() {
         no_cluster "the practice cluster is in use, and must be installed anew; stop it with '$practice down'" || return 1
     fi
     echo "the practice cluster${form:+, installed by $form} (log: $target/cluster.log)"
-    # A node that was killed while it imported an image keeps part of it. containerd then tries to continue with that part for ever, which
-    # takes a whole processor.
-    rm -rf "$practice_state"/n?/data/agent/containerd/io.containerd.content.v1.content/ingest/*
     if ! env ${form:+RIG_INSTALL="$form"} timeout 1800 "$practice" up </dev/null >"$target/cluster.log" 2>&1; then
         no_cluster "the practice cluster does not start: $(tail -n 1 "$target/cluster.log")"
         leave_cluster

@@ -1,5 +1,15 @@
 package muster.cli.paste;
 
+import java.nio.file.Path;
+
+import muster.pages.runbook.RunbookRecording;
+
+import muster.pages.runbook.SiteKind;
+
+import muster.catalog.DrillFolder;
+
+import muster.pages.runbook.RunbookFile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -50,11 +60,24 @@ final class PodPagesTest {
     }
 
     private static PastedPage page(String name) {
+        return page(name, "first", "second");
+    }
+
+    private static PastedPage page(String name, String old, String promoted) {
         return new PastedPage(
                 PastedPage.shipped(name),
                 HOSTS,
                 Map.of("n1", "n1", "n2", "n2", "n3", "n3"),
-                Map.of("NAMESPACE", SPACE, "OLD_PRIMARY", "first", "NEW_PRIMARY", "second", "NODE", "n2"));
+                Map.of("NAMESPACE", SPACE, "OLD_PRIMARY", old, "NEW_PRIMARY", promoted, "NODE", "n2"));
+    }
+
+    /** The page of a drill for pods, on which the reader has named the standby as the primary that is replaced. */
+    private static PastedPage swapped(String drill, String replaced, String staying) {
+        return new PastedPage(
+                RunbookFile.of(new DrillFolder(Path.of("../drills/catalog")).find(drill).drill(), SiteKind.k3s, RunbookRecording.NONE),
+                HOSTS,
+                Map.of("n3", "n3"),
+                Map.of("NAMESPACE", SPACE, replaced, "second", staying, "first"));
     }
 
     @AfterEach
@@ -90,6 +113,11 @@ final class PodPagesTest {
         PastedPage page = page("k3s-node-partition");
         List<String> blocks = page.blocks("Mitigate");
         page.assertAllStop();
+        // A block with kubectl has no wrong server, but the reader can name the wrong pod.
+        page("k3s-node-partition", "second", "first").assertAllStop();
+swapped("postgres-switchover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
+swapped("postgres-failover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
+swapped("postgres-split-brain", "LOSER", "WINNER").assertAllStop();
         page.assertStops("n3", blocks.getFirst(), "wrong server");
         assertThat(page("k3s-node-loss").blocks("Mitigate")).containsExactly(blocks.getLast());
         assertThat(page("k3s-node-loss").blocks("Verify")).isEqualTo(page.blocks("Verify"));
