@@ -19,3 +19,9 @@ say() {
             printf "%-46s %3d times   %8.1f ms   (%.1f to %.1f)\n", words, NR, median, value[1], value[NR]
         }'
 }
+
+# ratio NAME OTHER WORDS: prints the median ratio of the durations under two names, which were taken in turns.
+ratio() {
+    paste "$scratch/$1.microseconds" "$scratch/$2.microseconds" | awk '{ print $1 / $2 }' | sort -n |
+        awk -v words="$3" '{ value[NR] = $1 } END { printf "%-46s %.1f\n", words, value[int((NR + 1) / 2)] }'
+}

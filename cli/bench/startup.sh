@@ -1,5 +1,5 @@
 #!/bin/sh
-# Measures how long commands take, and compares them with etcdctl, alternating in the same run. Runs as root or an ordinary user. Starts
+# Measures how long commands take, and compares them with etcdctl and a bare JVM, alternating in the same run. Runs as root or an ordinary user. Starts
 # its own labs and takes them down. Prints medians with counts. Takes about three minutes.
 # Arguments: number of labs (default 5), runs of each warm command (default 15), number of drills (default 3).
 set -eu
@@ -14,6 +14,10 @@ export MUSTER_STATE_HOME="$scratch/state"
 muster() { "$home/muster" "$@"; }
 trap 'muster lab down 2>/dev/null; rm -rf "$scratch"' EXIT
 muster --version >/dev/null
+. "$home/cli/launcher/jdk.sh"
+find_jdk javac
+echo 'class Bare { public static void main(String[] words) {} }' >"$scratch/Bare.java"
+"$java_home/bin/javac" "$scratch/Bare.java"
 
 round=0
 while [ "$round" -lt "$labs" ]; do
@@ -29,6 +33,7 @@ while [ "$round" -lt "$warm" ]; do
     round=$((round + 1))
     took status muster status
     took etcdctl etcdctl endpoint status
+    took bare "$java_home/bin/java" -cp "$scratch" Bare
     took help muster --help
     took drills muster drills
 done
@@ -45,6 +50,9 @@ say lab-up "muster lab up, until healthy"
 say status-cold "muster status, first after lab up"
 say status "muster status, again"
 say etcdctl "etcdctl endpoint status, same three, by relay"
+say bare "a bare JVM"
 say help "muster --help"
 say drills "muster drills"
-say drill "muster run etcd-leader-kill, beyond its 25 s" 25000
+[ "$drills" = 0 ] || say drill "muster run etcd-leader-kill, beyond its 25 s" 25000
+ratio status bare "muster status, to a bare JVM"
+ratio help bare "muster --help, to a bare JVM"

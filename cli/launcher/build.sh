@@ -42,7 +42,7 @@ commit_suffix() {
 # train RUNTIME [OPTION...]: creates, for that Java runtime, an ahead-of-time cache of loaded and linked classes, which makes every later start faster. Muster works without it, only slower; the
 # build's log says why it is missing. Uses two steps, because the JDK's single-step mode does not support a path with a space.
 train() {
-    rm -f "$target/muster.aot" "$target/muster.aot.jdk"
+    rm -f "$target/muster.aot" "$target/small.aot" "$target/muster.aot.jdk"
     runtime=$1
     shift
     set -- "$@" -XX:AOTConfiguration="$target/muster.aot.config" @"$home/cli/launcher/jvm.options" -Dmuster.home="$home" -cp "$target/muster.jar"
@@ -51,9 +51,19 @@ train() {
             PGSSLMODE=disable "$java_home/bin/java" -XX:TieredStopAtLevel=1 -cp "$target/muster.jar" "$home/cli/launcher/TrainingServers.java" \
                 "$runtime/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining \
                 'status --endpoints @etcd@' 'status --servers @postgres@ -o json' drills 'runbook etcd-leader-kill' --help &&
-            "$runtime/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@"
+            "$runtime/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/muster.aot" "$@" && train_small "$@"
     } >>"$log" 2>&1 </dev/null 8>&-
     rm -f "$target/muster.aot.config"
     [ -s "$target/muster.aot" ] || return 0
     jdk_version "$runtime" && echo "$runtime$jdk_build" >"$target/muster.aot.jdk"
 }
+
+# train_small OPTION...: a JVM loads all classes of its cache at its start, so the commands that reach no server have a small one.
+train_small() (
+    cd "$target" || exit 1
+    trap 'rm -f holds.edn broken.edn' EXIT
+    # Only the last read of this history is stale.
+    cp "$home/cli/launcher/training.edn" broken.edn && head -n -2 broken.edn >holds.edn &&
+        "$runtime/bin/java" -XX:AOTMode=record "$@" muster.cli.StartupTraining --help --version 'check holds.edn' 'check holds.edn broken.edn' &&
+        "$runtime/bin/java" -XX:AOTMode=create -XX:AOTCache="$target/small.aot" "$@"
+)

@@ -60,10 +60,10 @@ second_start() {
 }
 # Uses the launcher's options, which must match those of the cache, and the mode in which a cache that does not match is an error.
 cache_in_use() {
-    as_ordinary "$JAVA_HOME/bin/java" -XX:AOTCache="$1/cli/target/muster.aot" -XX:AOTMode=on @"$1/cli/launcher/jvm.options" \
-        -cp "$1/cli/target/muster.jar" muster.cli.Main --version >"$scratch/out" && return 0
-    cat "$scratch/out" >&2
-    return 1
+    for cache in muster small; do
+        as_ordinary "$JAVA_HOME/bin/java" -XX:AOTCache="$1/cli/target/$cache.aot" -XX:AOTMode=on @"$1/cli/launcher/jvm.options" \
+            -cp "$1/cli/target/muster.jar" muster.cli.Main --version >"$scratch/out" || { cat "$scratch/out" >&2 && return 1; }
+    done
 }
 
 stage_launcher() {
@@ -74,7 +74,7 @@ stage_launcher() {
     echo 'another JDK' >"$changed/cli/target/muster.aot.jdk"
     count "a cache of another JDK is ignored without a message" second_start "$changed"
     # The launcher's record matches, but the cache is broken: the JVM must ignore it without a message.
-    : >"$changed/cli/target/muster.aot"
+    : >"$changed/cli/target/small.aot"
     echo "$java_home$jdk_build" >"$changed/cli/target/muster.aot.jdk"
     count "a broken cache is ignored without a message" second_start "$changed"
     add_up as_ordinary sh "$changed/cli/src/test/launcher/tests.sh" "$changed" "$untested"

@@ -298,7 +298,6 @@ final class MemberQuery implements AutoCloseable {
     @Override
     public void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);
-        pages.close();
         try {
             // The event loop must still fail the calls that are under way.
             for (ManagedChannel channel : channels.values()) {

@@ -1,27 +1,29 @@
 package muster.etcd;
 
-import java.net.ProxySelector;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the members' pages of metrics over HTTP/1.1. Connects only when the first page is requested. */
-final class MetricsClient implements AutoCloseable {
-
-    private final @Nullable Credentials credentials;
-    private @Nullable HttpClient client;
+/** Reads the members' pages of metrics over HTTP/1.1. The JDK's newer client would start TLS even for plain text, which slows down {@code status}. */
+final class MetricsClient {
+    /** One for all requests, so that they share their connections. */
+    private final @Nullable SSLSocketFactory tls;
 
     /** @param credentials null for plain text */
     MetricsClient(@Nullable Credentials credentials) {
-        this.credentials = credentials;
+        this.tls = credentials == null ? null : credentials.context().getSocketFactory();
     }
 
     /**
@@ -30,33 +32,30 @@ final class MetricsClient implements AutoCloseable {
      * @throws InterruptedException if this thread is interrupted; the request is cancelled
      */
     Optional<String> get(URI page, Duration deadline) throws InterruptedException {
-        CompletableFuture<HttpResponse<String>> response =
-                client().sendAsync(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
+        FutureTask<Optional<String>> request = new FutureTask<>(() -> read(page));
+        // The interruption of a virtual thread closes its socket.
+        Thread.startVirtualThread(request);
         try {
-            HttpResponse<String> answer = response.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
-            return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
+            return request.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         } finally {
-            response.cancel(true);
+            request.cancel(true);
         }
     }
 
-    private synchronized HttpClient client() {
-        HttpClient known = client;
-        if (known == null) {
-            HttpClient.Builder builder =
-                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(ProxySelector.of(null));
-            known = (credentials == null ? builder : builder.sslContext(credentials.context())).build();
-            client = known;
+    private Optional<String> read(URI page) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setInstanceFollowRedirects(false);
+        if (tls != null && connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(tls);
         }
-        return known;
-    }
-
-    @Override
-    public synchronized void close() {
-        if (client != null) {
-            client.shutdownNow();
+        if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            connection.disconnect();
+            return Optional.empty();
+        }
+        try (InputStream body = connection.getInputStream()) {
+            return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }
