@@ -106,6 +106,11 @@
       </dependency>
       <dependency>
         <groupId>muster</groupId>
+        <artifactId>muster-backups</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>muster</groupId>
         <artifactId>muster-nodes</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -49,6 +49,10 @@
     </dependency>
     <dependency>
       <groupId>muster</groupId>
+      <artifactId>muster-backups</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>muster</groupId>
       <artifactId>muster-nodes</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,7 @@
     <module>postgres</module>
     <module>kubernetes</module>
     <module>lab</module>
+    <module>backups</module>
     <module>nodes</module>
     <module>sites</module>
     <module>pages</module>

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import muster.cli.command.AdrCommand;
 import muster.cli.command.AlertsCommand;
+import muster.cli.command.BackupCommand;
 import muster.cli.command.CheckCommand;
 import muster.cli.command.CompareCommand;
 import muster.cli.command.CompletionCommand;
@@ -193,6 +194,7 @@ public final class Commands {
                 new Subcommand(Group.RECOVERY, "resume", ResumeCommand.class),
                 new Subcommand(Group.RECOVERY, "reconcile", ReconcileCommand.class),
                 new Subcommand(Group.RECOVERY, "recover", RecoverCommand.class),
+                new Subcommand(Group.RECOVERY, "backup", BackupCommand.class),
                 new Subcommand(Group.SETUP, "lab", LabCommand.class),
                 new Subcommand(Group.SETUP, "site", SiteCommand.class),
                 new Subcommand(Group.SETUP, "doctor", DoctorCommand.class),

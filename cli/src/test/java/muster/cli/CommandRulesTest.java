@@ -62,6 +62,7 @@ class CommandRulesTest {
                         "PublishedPort",
                         "RingProcess",
                         "RunPrometheus",
+                        "SandboxProcess",
                         "SshProgram");
         assertThat(callers(Runtime.class, "exec")).isEmpty();
     }

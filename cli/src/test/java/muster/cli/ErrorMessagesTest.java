@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import muster.backups.BackupError;
 import muster.catalog.error.CatalogError;
 import muster.cli.context.CliError;
 import muster.engine.error.EngineError;
@@ -52,6 +53,7 @@ class ErrorMessagesTest {
                 KubernetesError.class,
                 LabError.class,
                 NodeError.class,
+                BackupError.class,
                 PageError.class,
                 PostgresError.class,
                 SiteError.class,

@@ -173,6 +173,18 @@ class ModuleRulesTest {
     }
 
     @Test
+    void backups_dependOnlyOnTheLabAndTheEngine() {
+        noClasses()
+                .that()
+                .resideInAPackage("muster.backups..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("muster..")
+                        .and(resideOutsideOfPackages(
+                                "muster.backups..", "muster.lab..", "muster.engine..", "muster.checker..")))
+                .check(ALL);
+    }
+
+    @Test
     void packages_haveNoCycle() {
         slices().matching("muster.(**)").should().beFreeOfCycles().check(ALL);
     }

@@ -1,8 +1,10 @@
 package muster.cli.command;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import muster.backups.CopyFolder;
 import muster.engine.error.Exit;
 import muster.engine.fault.Ledger;
 import muster.engine.fault.LockRecord;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
             "",
             "Reverts open faults, releases the lock, deletes test data and stops the run's",
             "temporary lab. Works while the cluster is down, and may be repeated.",
+            "Also deletes the copies that backup verify has left or kept.",
             "",
             "  muster heal --dry-run",
             "  muster heal"
@@ -35,7 +38,9 @@ public final class HealCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        int exit = cleanUp();
+        List<Path> copies = CopyFolder.left(state());
+        int exit = cleanUp(copies);
+        copies.forEach(this::remove);
         if (!dryRun) {
             LastingReceivers.update(state(), this::notice);
         }
@@ -55,7 +60,16 @@ public final class HealCommand extends MusterCommand {
         }
     }
 
-    private int cleanUp() throws IOException, InterruptedException {
+    private void remove(Path copy) {
+        if (dryRun) {
+            stdout().println("left: the restored copy " + copy);
+        } else {
+            CopyFolder.remove(state(), copy);
+            notice("Deleted the restored copy " + copy);
+        }
+    }
+
+    private int cleanUp(List<Path> copies) throws IOException, InterruptedException {
         List<Ledger.Intent> left = Ledger.openIn(state().ledger());
         Optional<OpenReconciliation.Pending> recovery = OpenReconciliation.pending(sites());
         recovery.ifPresent(pending ->
@@ -66,10 +80,13 @@ public final class HealCommand extends MusterCommand {
         WorkloadCleanup keys = new WorkloadCleanup(sites(), this::notice);
         List<String> written = keys.listed();
         if (left.isEmpty() && written.isEmpty() && !lockRemains()) {
-            if (recovers) {
+            if (recovers || (dryRun && !copies.isEmpty())) {
                 return Exit.UNRECOVERED;
             }
-            notice(EphemeralLab.isToBeStopped(sites()) ? "No fault is open." : "Nothing to clean up.");
+            notice(
+                    EphemeralLab.isToBeStopped(sites()) || !copies.isEmpty()
+                            ? "No fault is open."
+                            : "Nothing to clean up.");
             return Exit.OK;
         }
         if (dryRun) {

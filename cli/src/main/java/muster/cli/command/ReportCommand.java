@@ -10,6 +10,7 @@ import muster.cli.context.CliError;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
 import muster.cli.flags.TraceFlags;
+import muster.cli.run.BackupRunFiles;
 import muster.cli.run.RunFiles;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
@@ -56,7 +57,14 @@ public final class ReportCommand extends MusterCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Optional<BackupRunFiles> backup =
+                BackupRunFiles.find(context(), chosen.name()).filter(_ -> explain.isEmpty());
         Optional<TraceCollector> collector = traces.collector();
+        if (backup.isPresent() && collector.isEmpty()) {
+            backup.get().write();
+            backup.get().print(format);
+            return backup.get().report().exit();
+        }
         RunFolder run = chosen.find(context());
         Evidence evidence = run.evidence();
         Report report = RunFiles.report(context(), run, evidence);

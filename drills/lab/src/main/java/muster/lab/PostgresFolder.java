@@ -18,7 +18,7 @@ import muster.engine.error.UserException;
  * @param path such as {@code /usr/lib/postgresql/15/bin}
  * @param major the major version
  */
-record PostgresFolder(Path path, int major) {
+public record PostgresFolder(Path path, int major) {
 
     static final String DEBIAN_PACKAGE = "postgresql";
 
@@ -56,17 +56,30 @@ record PostgresFolder(Path path, int major) {
         });
     }
 
+    /** Returns every installed version, oldest first. */
+    public static List<PostgresFolder> all() {
+        return Stream.concat(all(VERSIONS).stream(), onPath(Program.searchPath()).stream())
+                .sorted(Comparator.comparingInt(PostgresFolder::major))
+                .toList();
+    }
+
     static Optional<PostgresFolder> find(Path versions) {
+        return all(versions).stream()
+                .filter(each -> each.major >= OLDEST)
+                .max(Comparator.comparingInt(PostgresFolder::major));
+    }
+
+    private static List<PostgresFolder> all(Path versions) {
         if (!Files.isDirectory(versions)) {
-            return Optional.empty();
+            return List.of();
         }
         try (Stream<Path> all = Files.list(versions)) {
             return all.filter(each -> each.getFileName().toString().matches("[0-9]{1,4}"))
                     .map(each -> new PostgresFolder(
                             each.resolve("bin"),
                             Integer.parseInt(each.getFileName().toString())))
-                    .filter(each -> each.major >= OLDEST && Files.isExecutable(each.path.resolve("postgres")))
-                    .max(Comparator.comparingInt(PostgresFolder::major));
+                    .filter(each -> Files.isExecutable(each.path.resolve("postgres")))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

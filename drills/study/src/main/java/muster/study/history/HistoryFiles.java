@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.backup.BackupReport;
+import muster.engine.backup.BackupRuns;
 import muster.engine.command.Suggestion;
 import muster.engine.error.FileErrors;
 import muster.engine.evidence.RunFolder;
@@ -21,6 +23,7 @@ public final class HistoryFiles {
 
     private final StateFolder state;
     private final List<PastRun> runs = new ArrayList<>();
+    private final List<BackupReport> backups = new ArrayList<>();
     private final List<ExamRecord> exams = new ArrayList<>();
     private final List<UnreadableRun> unreadable = new ArrayList<>();
 
@@ -44,7 +47,7 @@ public final class HistoryFiles {
         files.entries(state.exams()).stream()
                 .filter(file -> file.toString().endsWith(".json"))
                 .forEach(files::addExam);
-        return RunHistory.of(now, files.runs, files.exams, files.unreadable);
+        return RunHistory.of(now, files.runs, files.exams, files.unreadable).withBackups(files.backups);
     }
 
     /** Returns the entries of a directory, without links such as {@code latest}; empty if the directory does not exist. */
@@ -67,6 +70,10 @@ public final class HistoryFiles {
         }
         RunFolder run = new RunFolder(path);
         try {
+            if (path.startsWith(state.runs().resolve(BackupRuns.NAME))) {
+                backups.add(BackupRuns.read(run));
+                return;
+            }
             Findings findings = Json.read(Findings.class, Files.readString(run.report("json")));
             runs.add(PastRun.of(name(path), findings, present(run)));
         } catch (NoSuchFileException e) {

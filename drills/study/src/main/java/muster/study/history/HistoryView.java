@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import muster.checker.verdict.VerdictKind;
+import muster.engine.backup.BackupReport;
 import muster.engine.check.Quantities;
+import muster.pages.markup.PageFile;
 import muster.pages.view.Fact;
 import muster.study.exam.ExamRecord;
 import muster.study.exam.Grade;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param latest the newest run of each drill and site
  * @param budget the use of the error budget; null if none was specified
  * @param sections the sections for each drill and site
+ * @param backups the trial restores; without rows if there are none
  * @param exams the exams; without rows if there are none
  * @param unreadable the runs and exams that could not be read
  * @param notes explains how to read the page, one line for each note
@@ -32,6 +35,7 @@ record HistoryView(
         LinkedTable latest,
         @Nullable BudgetSection budget,
         List<DrillSection> sections,
+        LinkedTable backups,
         LinkedTable exams,
         List<Fact> unreadable,
         List<String> notes) {
@@ -74,6 +78,7 @@ record HistoryView(
                 latest.build(),
                 history.budget() == null ? null : BudgetSection.of(history.budget()),
                 sections,
+                backups(history.backups()),
                 exams(history.exams()),
                 history.unreadable().stream()
                         .map(one -> new Fact(one.run(), "%s. Next: %s".formatted(one.reason(), one.next())))
@@ -115,7 +120,9 @@ record HistoryView(
                         Quantities.count(history.drills().size(), "drill"),
                         holds == 1 || history.drills().size() == 1 ? "s" : "");
         if (history.drills().isEmpty()) {
-            return "No run can be shown.";
+            return history.backups().isEmpty()
+                    ? "No run can be shown."
+                    : history.backups().getFirst().sentence();
         }
         if (regressions > 0) {
             return "%s %s got worse.".formatted(verdicts, Quantities.count(regressions, "figure"));
@@ -131,6 +138,20 @@ record HistoryView(
                 new Fact("Runs", Quantities.grouped(history.runs())),
                 new Fact("Exams", Quantities.grouped(history.exams().size())),
                 new Fact("Not readable", Quantities.grouped(history.unreadable().size())));
+    }
+
+    private static LinkedTable backups(List<BackupReport> reports) {
+        LinkedTable.Builder table =
+                new LinkedTable.Builder("Backups", "Run", "Backup", "Verdict", "Restore", "Age of the data");
+        for (BackupReport report : reports) {
+            table.row(List.of(
+                    Entry.link(time(report.started()), PageFile.href("runs/%s/report.html".formatted(report.run()))),
+                    Entry.text(report.backup()).withNote(String.join(" ", report.worse())),
+                    Entry.styled(report.verdict().mark() + " " + report.verdict(), "verdict " + report.verdict()),
+                    Entry.styled(report.figures().restoreText(), "value"),
+                    Entry.styled(report.figures().ageText(), "value")));
+        }
+        return table.build();
     }
 
     private static LinkedTable exams(List<ExamRecord> exams) {

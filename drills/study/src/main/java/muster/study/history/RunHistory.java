@@ -1,11 +1,13 @@
 package muster.study.history;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import muster.engine.backup.BackupReport;
 import muster.study.exam.ExamRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param budget the use of the error budget; null if none was specified
  * @param exams the exams, newest first
  * @param unreadable the runs and exams that could not be read
+ * @param backups the trial restores, newest first
  */
 public record RunHistory(
         String schema,
@@ -25,7 +28,8 @@ public record RunHistory(
         List<DrillHistory> drills,
         @Nullable BudgetReport budget,
         List<ExamRecord> exams,
-        List<UnreadableRun> unreadable) {
+        List<UnreadableRun> unreadable,
+        List<BackupReport> backups) {
 
     /** The version of this record's format. */
     public static final String SCHEMA = "muster.history/1";
@@ -50,21 +54,44 @@ public record RunHistory(
                 exams.stream()
                         .sorted(Comparator.comparing(ExamRecord::ended).reversed())
                         .toList(),
-                unreadable);
+                unreadable,
+                List.of());
     }
 
     /** Returns a copy that includes the use of an error budget. */
     public RunHistory withBudget(ErrorBudget declared) {
-        return new RunHistory(schema, written, drills, BudgetReport.of(declared, written, drills), exams, unreadable);
+        return new RunHistory(
+                schema, written, drills, BudgetReport.of(declared, written, drills), exams, unreadable, backups);
+    }
+
+    /** Returns a copy with these trial restores, which may be in any order. */
+    RunHistory withBackups(List<BackupReport> all) {
+        return new RunHistory(
+                schema,
+                written,
+                drills,
+                budget,
+                exams,
+                unreadable,
+                all.stream()
+                        .sorted(Comparator.comparing(BackupReport::started).reversed())
+                        .toList());
+    }
+
+    /** Returns the trial restores of each source, newest first. */
+    public Collection<List<BackupReport>> backupsBySource() {
+        return backups.stream()
+                .collect(Collectors.groupingBy(BackupReport::source, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     /** Returns the number of readable runs. */
     public int runs() {
-        return drills.stream().mapToInt(drill -> drill.runs().size()).sum();
+        return drills.stream().mapToInt(drill -> drill.runs().size()).sum() + backups.size();
     }
 
     /** True if there are no runs and no exams, not even unreadable ones. */
     public boolean isEmpty() {
-        return drills.isEmpty() && exams.isEmpty() && unreadable.isEmpty();
+        return drills.isEmpty() && exams.isEmpty() && unreadable.isEmpty() && backups.isEmpty();
     }
 }
