@@ -31,6 +31,8 @@ present() {
 package_of() {
     case $1 in
         mvn) echo maven ;;
+        bwrap) echo bubblewrap ;;
+        barman-cloud-restore) echo barman-cli-cloud ;;
         curl) printf '%s\n' curl ca-certificates ;;
         etcd) echo etcd-server ;;
         etcdctl) echo etcd-client ;;

@@ -93,11 +93,30 @@ stage_servers() {
 stage_hosts() {
     if ! is_root; then
         echo "runbooks on Debian hosts: containers with systemd need root" >>"$untested"
-    elif require verify "$installing" systemd-nspawn debootstrap; then
+    elif require verify "$installing" systemd-nspawn debootstrap bwrap; then
         java_tests hosts hosts -Dtest="$(tagged hosts "$home")"
         require_reports "$home" hosts hosts
     else
         fail 1 "the stage hosts lacks systemd-container or debootstrap"
+    fi
+}
+
+stage_backups() {
+    require verify "$installing" bwrap pgbackrest barman etcdctl zstd lz4 xz bzip2 || fail 1 "the stage backups lacks a backup tool"
+    java_tests backups backups -DforkCount=2 -Dtest="$(tagged backups "$home")"
+    require_reports "$home" backups backups
+    as_user backup-checks.sh
+    ! is_root || add_up sh "$scripts/backup-checks.sh" "$home"
+}
+
+stage_s3() {
+    if ! present weed; then
+        echo "backup verify --barman-cloud: no S3 server; put SeaweedFS's weed on PATH" >>"$untested"
+    elif require verify "$installing" bwrap barman-cloud-restore; then
+        java_tests s3 s3 -Dtest="$(tagged s3 "$home")"
+        require_reports "$home" s3 s3
+    else
+        fail 1 "the stage s3 lacks barman-cli-cloud"
     fi
 }
 

@@ -10,7 +10,9 @@ contracts|quick|2|contract|contracts of stores and sites on real servers|lab|
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C|lab|
 launcher|quick|1||the launcher, and verify itself|lab|
 servers|full|15|servers|Java tests on real servers|java|patroni
-hosts|full|6|hosts|runbooks on Debian hosts under systemd|java|systemd-nspawn debootstrap
+hosts|full|6|hosts|runbooks on Debian hosts under systemd|java|systemd-nspawn debootstrap bwrap
+backups|full|6|backups|backup verify on real backups of every tool|java|bwrap pgbackrest barman etcdctl zstd lz4 xz bzip2
+s3|full|2|s3|backup verify on barman-cloud, with SeaweedFS|java|bwrap barman-cloud-restore
 install|full|3||first start of a clean copy; installing packages|java|
 package|full|10||archive, .deb and clone on a Debian without Java|java|debootstrap git
 users|full|2||secrets; what other users can reach of a lab|lab|

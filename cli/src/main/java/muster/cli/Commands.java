@@ -35,6 +35,7 @@ import muster.cli.command.RootCommand;
 import muster.cli.command.RunCommand;
 import muster.cli.command.RunbookCommand;
 import muster.cli.command.RunsCommand;
+import muster.cli.command.ScheduleCommand;
 import muster.cli.command.ShareCommand;
 import muster.cli.command.SiteCommand;
 import muster.cli.command.StatusCommand;
@@ -104,8 +105,8 @@ public final class Commands {
                 .findFirst()
                 .orElse("");
         List<Subcommand> all = subcommands();
-        // The completion script contains every flag.
-        List<Subcommand> used = word.equals("completion")
+        // The completion script contains every flag, and schedule checks those of its job.
+        List<Subcommand> used = word.equals("completion") || word.equals("schedule")
                 ? all
                 : all.stream().filter(each -> each.name().equals(word)).toList();
         used.forEach(each -> root.addSubcommand(each.create()));
@@ -198,6 +199,7 @@ public final class Commands {
                 new Subcommand(Group.SETUP, "lab", LabCommand.class),
                 new Subcommand(Group.SETUP, "site", SiteCommand.class),
                 new Subcommand(Group.SETUP, "doctor", DoctorCommand.class),
+                new Subcommand(Group.SETUP, "schedule", ScheduleCommand.class),
                 new Subcommand(Group.SETUP, "export", ExportCommand.class),
                 new Subcommand(Group.SETUP, "install", InstallCommand.class),
                 new Subcommand(Group.SETUP, "package", PackageCommand.class),

@@ -57,13 +57,15 @@ class CommandRulesTest {
         assertThat(callers(ProcessBuilder.class, "<init>"))
                 .containsExactly(
                         "InteractiveProgram",
+                        "JobRunner",
                         "LabProcess",
                         "LocalShell",
                         "PublishedPort",
                         "RingProcess",
                         "RunPrometheus",
                         "SandboxProcess",
-                        "SshProgram");
+                        "SshProgram",
+                        "SystemdTimers");
         assertThat(callers(Runtime.class, "exec")).isEmpty();
     }
 }

@@ -19,7 +19,9 @@ class PinnedImagesTest {
 
     @Test
     void manifests_nameImagesByDigest() throws IOException {
+        // The user builds that image, and it is never pulled.
         assertThat(found("k8s-manifests", IMAGE))
+                .filteredOn(image -> !image.equals("localhost/muster"))
                 .hasSize(2)
                 .allSatisfy(
                         image -> assertThat(image).matches("docker\\.io/library/[a-z]+:[0-9.]+@sha256:[0-9a-f]{64}"));

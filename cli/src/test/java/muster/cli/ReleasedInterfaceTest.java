@@ -62,6 +62,9 @@ class ReleasedInterfaceTest {
             Map.entry("sites.recovery.KeptCopies$Listing", List.of("reconcile list")),
             Map.entry("engine.report.Findings", List.of("report", "run", "observe", "runs show")),
             Map.entry("cli.command.RunbookCheckCommand$FileProblem", List.of("runbook check")),
+            Map.entry("engine.backup.BackupReport", List.of("backup verify")),
+            Map.entry("cli.command.ScheduleCommand$JobSummary", List.of("schedule list", "schedule add")),
+            Map.entry("cli.schedule.JobResult", List.of("schedule run")),
             Map.entry("cli.command.RunsCommand$Summary", List.of("runs list", "runs")),
             Map.entry("sites.registry.SiteEntry", List.of("site list", "site")),
             Map.entry(

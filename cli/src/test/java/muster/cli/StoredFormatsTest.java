@@ -32,6 +32,8 @@ class StoredFormatsTest {
 
     /** The type of each file, or of its lines. By name, because some of these types are private. */
     private static final Map<String, String> FILES = new TreeMap<>(Map.ofEntries(
+            Map.entry("backup-report", "muster.engine.backup.BackupReport"),
+            Map.entry("barman-catalog", "muster.backups.BarmanCatalog"),
             Map.entry("commands", "muster.engine.evidence.TypedCommand"),
             Map.entry("exam", "muster.study.exam.ExamRecord"),
             Map.entry("exercise", "muster.study.exam.ExerciseResult"),
@@ -47,6 +49,8 @@ class StoredFormatsTest {
             Map.entry("recovery", "muster.kubernetes.recover.RecoveryEntry"),
             Map.entry("report", "muster.engine.report.Findings"),
             Map.entry("runbook-recording", "muster.pages.runbook.RunbookRecording"),
+            Map.entry("schedule", "muster.cli.schedule.ScheduledJob"),
+            Map.entry("schedule-result", "muster.cli.schedule.JobResult"),
             Map.entry("server-logs", "muster.engine.evidence.ServerLog"),
             Map.entry("server-metrics", "muster.engine.member.MetricScrape"),
             Map.entry("site", "muster.sites.registry.SiteEntry"),

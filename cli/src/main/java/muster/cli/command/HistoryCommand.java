@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import muster.cli.context.CliError;
 import muster.cli.flags.OutputFlags;
 import muster.cli.run.EarlierReports;
+import muster.cli.screen.BackupScreen;
 import muster.cli.screen.HistoryScreen;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -76,7 +77,8 @@ public final class HistoryCommand extends MusterCommand {
         stdout().print(
                         data
                                 ? Json.writeIndented(history) + "\n"
-                                : new HistoryScreen(terminal().outStyle()).show(history, page));
+                                : new BackupScreen(terminal().outStyle()).history(history.backupsBySource())
+                                        + new HistoryScreen(terminal().outStyle()).show(history, page));
         return Exit.OK;
     }
 

@@ -14,14 +14,17 @@ import java.util.function.UnaryOperator;
 import muster.cli.context.CliError;
 import muster.cli.context.SignalCancellation;
 import muster.cli.flags.OutputFlags;
+import muster.cli.run.BackupRunFiles;
 import muster.cli.run.RunFiles;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
+import muster.engine.backup.BackupRuns;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.storage.Folders;
+import muster.telemetry.metrics.BackupMetrics;
 import muster.telemetry.metrics.RunMetrics;
 import muster.telemetry.metrics.SampleGrid;
 import muster.telemetry.metrics.SampleSet;
@@ -98,7 +101,13 @@ public final class MetricsCommand extends MusterCommand {
                         context().typed().without("--port").suggestion());
             }
             List<RunFolder> runs = (names.isEmpty() ? List.of("latest") : names)
-                    .stream().map(state()::find).distinct().toList();
+                    .stream()
+                            .map(name -> BackupRunFiles.find(context(), name)
+                                    .filter(_ -> !name.equals("latest"))
+                                    .map(BackupRunFiles::folder)
+                                    .orElseGet(() -> state().find(name)))
+                            .distinct()
+                            .toList();
             List<ServedRun> served = new ArrayList<>();
             try (SignalCancellation _ = SignalCancellation.thisThread();
                     RunPrometheus server = start(runs, served)) {
@@ -135,7 +144,9 @@ public final class MetricsCommand extends MusterCommand {
                 long step = 0;
                 for (RunFolder run : runs) {
                     line.set(() -> "  reading " + name(run.path()));
-                    SampleSet samples = RunMetrics.samples(RunFiles.report(context(), run, run.evidence()), run);
+                    SampleSet samples = Files.exists(run.journal())
+                            ? RunMetrics.samples(RunFiles.report(context(), run, run.evidence()), run)
+                            : BackupMetrics.samples(BackupRuns.read(run));
                     SampleGrid grid = samples.grid();
                     files.add(folder.resolve(files.size() + ".om"));
                     try (Writer out = Files.newBufferedWriter(files.getLast())) {

@@ -1,15 +1,21 @@
 package muster.cli.command;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import muster.cli.context.CliContext;
 import muster.cli.context.CliError;
 import muster.cli.context.Terminal;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.RunParameter;
+import muster.cli.run.BackupRunFiles;
 import muster.cli.run.EarlierReports;
 import muster.cli.screen.FindingsScreen;
 import muster.cli.screen.Paragraph;
+import muster.engine.backup.BackupRuns;
 import muster.engine.command.Suggestion;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
@@ -70,6 +76,11 @@ public final class RunsCommand extends MusterCommand {
 
         @Override
         public Integer call() {
+            Optional<BackupRunFiles> backup = BackupRunFiles.find(context(), chosen.name());
+            if (backup.isPresent()) {
+                backup.get().print(format);
+                return Exit.OK;
+            }
             RunFolder run = chosen.find(context());
             if (!Files.exists(run.report("json"))) {
                 throw new UserException(
@@ -89,8 +100,14 @@ public final class RunsCommand extends MusterCommand {
     private static int list(CliContext context, OutputFlags format) {
         Terminal terminal = context.terminal();
         EarlierReports.rebuild(context);
-        List<Summary> summaries =
-                context.state().all().stream().map(run -> summary(context, run)).toList();
+        List<Summary> summaries = Stream.concat(
+                        context.state().all().stream().map(run -> summary(context, run)),
+                        new BackupRuns(context.state())
+                                .all().stream().map(run -> new Summary(run.run(), run.exit(), run.sentence())))
+                .sorted(Comparator.comparing(
+                                (Summary each) -> Path.of(each.run()).getFileName())
+                        .reversed())
+                .toList();
         if (format.json()) {
             terminal.out().println(Json.writeIndented(summaries));
             return Exit.OK;

@@ -83,6 +83,9 @@ public record TypedArguments(List<String> words) {
         if (word.startsWith("--user=") || (index > 0 && words.get(index - 1).equals("--user"))) {
             word = word.replaceFirst("(?s):.*", "");
         }
+        if (word.startsWith("--notify=") || (index > 0 && words.get(index - 1).equals("--notify"))) {
+            word = word.replaceFirst("(?s)(--notify=)?.*", "$1URL");
+        }
         return Passwords.hide(word.contains("\n") ? ForeignText.line(word) : word);
     }
 

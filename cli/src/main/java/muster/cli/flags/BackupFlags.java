@@ -14,6 +14,7 @@ import muster.backups.BackupError;
 import muster.backups.BackupRequest;
 import muster.backups.BackupSource;
 import muster.cli.context.CliContext;
+import muster.cli.context.CliError;
 import muster.engine.error.UserException;
 import muster.engine.evidence.Passwords;
 import muster.engine.shape.QuantityFormat;
@@ -114,7 +115,7 @@ public final class BackupFlags {
         if (Stream.of(backup, stanza, barman).filter(Objects::nonNull).count() != 1
                 || (bucket != null && backup == null)
                 || String.valueOf(backup).isEmpty()) {
-            throw UserException.usage(BackupError.ONE_SOURCE_NEEDED.with(), "muster backup verify --help");
+            throw UserException.usage(CliError.ONE_BACKUP_NEEDED.with(), "muster backup verify --help");
         }
         if (backup == null) {
             return stanza != null
@@ -152,7 +153,7 @@ public final class BackupFlags {
 
     private static UserException invalid(String option, String value, String example, CliContext context) {
         return UserException.usage(
-                BackupError.INVALID_BACKUP_OPTION.with(option, value, example),
+                CliError.UNEXPECTED_VALUE.with(option, value, "a value such as " + example),
                 context.typed().with(option, example).suggestion());
     }
 

@@ -22,7 +22,6 @@ public enum BackupError implements ErrorTemplate {
     DUMP_FAILS("{file} fails at line {line} of its SQL: {reason}"),
     DUMP_WITHOUT_SCHEMA("{file} has rows but not their tables, as --data-only writes it"),
     FILES_DIFFER("files differ from the manifest: {files}"),
-    INVALID_BACKUP_OPTION("{option} \"{value}\": expected a value such as {example}"),
     INVALID_QUERIES("{file}: {problem}"),
     MACHINE_LACKS("this machine lacks {what}"),
     NEWEST_BACKUP_FAILED("the newest backup, {label}, has failed, so an older one was taken"),
@@ -34,8 +33,6 @@ public enum BackupError implements ErrorTemplate {
     NO_SANDBOX("this machine does not let bubblewrap create namespaces: {reason}"),
     NO_SPACE("the copy needs at least {needed}, and {folder} has {free} to spare"),
     NO_SUCH_BACKUP("there is no file or folder {path}"),
-    ONE_SOURCE_NEEDED(
-            "name one backup: a file, a folder, --pgbackrest STANZA, --barman SERVER, or --barman-cloud URL SERVER"),
     OPTION_NOT_FOR_BACKUP("{option} does not apply to this {kind}"),
     PROGRAM_KILLED("{program} was killed, as happens when memory runs out"),
     QUERY_FAILS("the query at {file}:{line} {result}"),

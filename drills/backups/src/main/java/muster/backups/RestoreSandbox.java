@@ -27,7 +27,7 @@ import muster.lab.Distribution;
  */
 final class RestoreSandbox implements AutoCloseable {
     /** In the range that Debian and systemd leave without accounts, and not one of the lab's. */
-    private static final int SEPARATE_USER = 65_530;
+    private static final int SEPARATE_USER = 65_533;
 
     private static final long LEAST_RESERVE = 32L << 20;
     private static final long MOST_RESERVE = 1L << 30;

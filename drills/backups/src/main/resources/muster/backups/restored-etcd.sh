@@ -52,8 +52,8 @@ case $verb in
         "$etcd" --version | sed -n 's/^etcd Version: //p'
         [ -z "$alarms" ] || echo 'alarms 1'
         # This walks every page.
-        "$etcdutl" snapshot status snapshot --write-out=fields >status
-        sed -n 's/^"Revision" : /revision /p' status
+        "$etcdutl" snapshot status snapshot --write-out=fields >summary
+        sed -n 's/^"Revision" : /revision /p' summary
         $locked || count_keys
         ;;
     open)

@@ -121,7 +121,7 @@ class BaseBackupTest {
         plain ¦ rm b/backup_manifest; flip b/$INDEX 16000 ¦ BROKEN ¦ DATA_CORRUPT ¦ orders_pkey
         plain ¦ rm b/global/pg_control ¦ BROKEN ¦ BACKUP_DAMAGED ¦ pg_control
         plain ¦ echo 99 >b/PG_VERSION ¦ UNDECIDED ¦ MACHINE_LACKS ¦ postgresql-99
-        plain ¦ rm b/backup_* ¦ UNDECIDED ¦ NO_BACKUP_LABEL ¦ pg_basebackup
+        plain ¦ rm b/backup_*; cp w/$OWN b/pg_wal ¦ UNDECIDED ¦ NO_BACKUP_LABEL ¦ pg_basebackup
         plain ¦ rm w/$OWN ¦ BROKEN ¦ WAL_OF_BACKUP_MISSING ¦ OWN
         plain ¦ rm w/$MIDDLE ¦ BROKEN ¦ WAL_MISSING ¦ MIDDLE
         plain ¦ flip w/$LAST 70 ¦ BROKEN ¦ WAL_DAMAGED ¦ LAST

@@ -36,6 +36,7 @@ class PackageRulesTest {
             Map.entry("cluster", evidenceAnd("command", "error")),
             Map.entry("fault", evidenceAnd("cluster", "storage", "command", "error")),
             Map.entry("check", evidenceAnd()),
+            Map.entry("backup", List.of("evidence", "check")),
             Map.entry("workload", evidenceAnd("shape", "check", "cluster", "command")),
             Map.entry("drill", evidenceAnd("shape", "fault", "check", "workload")),
             Map.entry("plan", evidenceAnd("drill", "workload", "fault", "cluster", "command", "error")),
