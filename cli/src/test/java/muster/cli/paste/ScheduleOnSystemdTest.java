@@ -27,10 +27,10 @@ final class ScheduleOnSystemdTest {
                         "sh",
                         "-ec",
                         """
-            mkdir -p "$1/opt/muster/lib" "$1/usr/local/bin"
+            mkdir -p "$1/opt/muster/lib" "$1/usr/bin"
             cp -r ../muster "$1/opt/muster"
             (cd .. && cp --parents cli/launcher/* drills/catalog/*.yaml "$1/opt/muster")
-            cp "$(command -v bwrap)" "$1/usr/local/bin"
+            cp "$(command -v bwrap)" "$1/usr/bin"
             (cd "$2" && find -L bin conf lib ! -type l ! -type d ! -name '*.zip' | tar -chf - -T -) | tar -xf - -C "$1/opt/muster" --one-top-level=runtime
             cd "$1/opt/muster/lib"
             echo Class-Path: . >manifest

@@ -3,7 +3,6 @@ package muster.backups;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +72,7 @@ final class PgBackRestBackup {
                         "--reset-link-map",
                         "--no-link-all",
                         "--no-delta",
+                        "--spool-path=" + trial.sandbox().scratch(),
                         "--archive-mode=off"));
         trial.results().holds(RestoreResults.Aspect.FILES_INTACT, "pgBackRest compared each file with its checksum");
         List<String> wal = tool.list(command(
@@ -94,10 +94,12 @@ final class PgBackRestBackup {
     }
 
     private List<String> onCopy(String... words) {
-        Path scratch = trial.sandbox().scratch();
+
         List<String> command = command(words);
         command.addAll(List.of(
-                "--pg1-path=" + tool.data(), "--reset-pg1-host", "--spool-path=" + scratch, "--lock-path=" + scratch));
+                "--pg1-path=" + tool.data(),
+                "--reset-pg1-host",
+                "--lock-path=" + trial.sandbox().scratch()));
         return command;
     }
 

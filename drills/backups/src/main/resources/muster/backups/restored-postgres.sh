@@ -21,6 +21,8 @@ case $verb in
     open)
         "$bin/pg_ctl" start --silent --timeout=3600 --pgdata=data --log=log --options="$config"
         trap '"$bin/pg_ctl" stop --silent --pgdata=data' EXIT
+        # Without hot_standby, pg_ctl does not wait for the end of crash recovery.
+        while [ -e data/postmaster.pid ] && ! "$bin/pg_isready" --quiet; do sleep 0.1; done
         PGCLIENTENCODING=UTF8 "$bin/psql" --pset=pager=off "$@"
         ;;
 esac

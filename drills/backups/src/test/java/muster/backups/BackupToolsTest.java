@@ -18,8 +18,8 @@ class BackupToolsTest {
     void pgBackRest() throws Exception {
         try (BackupFixture source = new BackupFixture()) {
             source.with("PGBACKREST_CONFIG", source.path("conf")).sh("""
-                mkdir -p spool/archive/main/out; echo live >spool/archive/main/out/kept
-                printf '%s\\n' [global] repo1-path=$HOME/repo spool-path=$HOME/spool lock-path=$HOME/lock log-level-file=off start-fast=y compress-type=none delta=y \\
+                mkdir -p spool/archive/main; echo live >spool/archive/main/kept
+                printf '%s\\n' [global] repo1-path=$HOME/repo spool-path=$HOME/spool lock-path=$HOME/lock log-level-file=off start-fast=y compress-type=none delta=y archive-async=y \\
                   [main] pg1-path=$HOME/live pg1-socket-path=$HOME pg1-port=$PGPORT pg1-user=postgres >conf
                 """);
             source.start("pgbackrest --stanza=main archive-push %p").sh("pgbackrest --stanza=main stanza-create");
@@ -31,7 +31,8 @@ class BackupToolsTest {
                     BackupError.REPOSITORY_UNREADABLE,
                     "other");
             source.sh("pgbackrest --stanza=main backup; pgbackrest --stanza=main backup --type=incr");
-            assertRestores(source, stanza, "repo spool space", "find repo -name \"$SEGMENT-*\" -delete");
+            assertRestores(
+                    source, stanza, "repo spool/archive/main/kept space", "find repo -name \"$SEGMENT-*\" -delete");
             source.sh("flip repo/backup/main/*F/pg_data/base/1/1259 5000");
             assertCause(source.verify(stanza), VerdictKind.BROKEN, BackupError.BACKUP_DAMAGED, "base/1/1259");
         }
