@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import muster.cli.context.CliError;
 import muster.engine.command.Suggestion;
@@ -12,6 +13,7 @@ import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
+import muster.study.exam.CandidateInput;
 import muster.study.exam.ExamRecord;
 import muster.study.exam.Grade;
 import muster.study.exam.Grader;
@@ -36,8 +38,7 @@ public final class ExamCheckCommand extends MusterCommand {
     public Integer call() throws IOException {
         Path result = file == null ? newest() : file;
         ExamRecord exam = read(result);
-        List<Grade> found =
-                exam.marks().isEmpty() ? List.of() : regrade(exam.marks().getFirst());
+        List<Grade> found = exam.marks().isEmpty() ? List.of() : regrade(exam);
         if (withoutHints(found).equals(withoutHints(exam.marks()))) {
             stdout().println("%s matches the evidence: %d of %d tasks passed"
                     .formatted(context().shorten(result), exam.passed(), found.size()));
@@ -76,10 +77,13 @@ public final class ExamCheckCommand extends MusterCommand {
         }
     }
 
-    private List<Grade> regrade(Grade grade) throws IOException {
-        RunFolder run = state().find(grade.run());
+    private List<Grade> regrade(ExamRecord exam) throws IOException {
+        RunFolder run = state().find(exam.marks().getFirst().run());
         try {
-            return Grader.grade(run.evidence(), ServerLogs.read(run.serverLogs()));
+            return Grader.grade(
+                    run.evidence(),
+                    ServerLogs.read(run.serverLogs()),
+                    new CandidateInput(Objects.requireNonNullElse(exam.commands(), List.of()), exam.answers()));
         } catch (IllegalArgumentException e) {
             throw new UserException(CliError.EXAM_EVIDENCE_MISSING.with(e.getMessage()), "muster exam", e);
         }

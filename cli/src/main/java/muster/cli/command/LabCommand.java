@@ -32,6 +32,7 @@ import muster.lab.k3s.K3sStatus;
 import muster.sites.SiteContext;
 import muster.sites.lab.EphemeralLab;
 import muster.sites.lab.LabRemoval;
+import muster.study.site.LabExercise;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -119,6 +120,10 @@ public final class LabCommand extends MusterCommand {
 
         /** Starts members that ended by themselves. Leaves those alone into which a drill has injected a fault. */
         private void startStopped(Lab lab) throws InterruptedException {
+            if (LabExercise.goesOn(state())) {
+                notice("In an exam or a practice, the repair is yours. Next: muster lab shell MEMBER");
+                return;
+            }
             if (StateLock.heldBy(state()).isPresent()) {
                 return;
             }

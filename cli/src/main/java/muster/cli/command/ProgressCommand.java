@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
         description = "Show what your runs and pages complete of the study plan.",
         footer = {
             "",
-            "Runs count if their checks were decided. A log counts if you wrote in it, and",
-            "a decision record if you accepted it. Essays and whiteboard tasks count if you",
-            "passed them. Tick what you did elsewhere by hand.",
+            "Runs count if their checks were decided. A page counts by your own words in it,",
+            "and a decision record once you accepted it. Essays and whiteboard tasks count",
+            "if you passed them. Tick what you did elsewhere by hand.",
             "",
             "  muster progress --notes ~/notes",
             "  muster progress --tick ddia"

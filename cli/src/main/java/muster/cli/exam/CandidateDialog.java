@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,9 +17,12 @@ import muster.cli.run.AttendedRun;
 import muster.cli.run.LiveRun;
 import muster.cli.screen.ExamScreen;
 import muster.cli.screen.LiveLine;
+import muster.engine.command.ForeignText;
 import muster.engine.evidence.Evidence;
+import muster.engine.evidence.TypedCommand;
 import muster.engine.member.StoreKind;
 import muster.engine.plan.ClusterHealth;
+import muster.study.exam.CandidateInput;
 import muster.study.exam.ExamTask;
 import muster.study.exam.ExamView;
 import muster.study.exam.Grade;
@@ -30,15 +34,23 @@ final class CandidateDialog implements AttendedRun.Activity {
 
     private final CliContext context;
     private final Function<ExamScreen, String> tasks;
+    private final Supplier<List<TypedCommand>> commands;
+    private final List<String> answers = new CopyOnWriteArrayList<>();
     private final Duration length;
     private final boolean strict;
     private final ExamScreen screen;
     private volatile @Nullable LiveRun observed;
 
     /** @param strict true to say nothing about the tasks before the hand-in */
-    CandidateDialog(CliContext context, Function<ExamScreen, String> tasks, Duration length, boolean strict) {
+    CandidateDialog(
+            CliContext context,
+            Function<ExamScreen, String> tasks,
+            Supplier<List<TypedCommand>> commands,
+            Duration length,
+            boolean strict) {
         this.context = context;
         this.tasks = tasks;
+        this.commands = commands;
         this.length = length;
         this.strict = strict;
         this.screen = new ExamScreen(context.terminal().errStyle());
@@ -93,6 +105,16 @@ final class CandidateDialog implements AttendedRun.Activity {
                         screen.note(
                                 missing.get()
                                         + ". If a server is still returning, wait for it: the last task needs all. Enter again hands in anyway."));
+            } else if (CandidateInput.isAnswer(typed)) {
+                answers.add(ForeignText.line(typed));
+                line.println(screen.note("Noted as your answer to task 2."));
+                if (!strict) {
+                    watcher.grade()
+                            .ifPresent(grades -> line.println(screen.soFar(grades.stream()
+                                    .filter(grade -> grade.task() == ExamTask.OBSERVE_QUORUM)
+                                    .map(Grade::withoutHint)
+                                    .toList())));
+                }
             } else if (strict) {
                 line.println(screen.note("With --strict, the result comes after the hand-in."));
             } else {
@@ -105,9 +127,14 @@ final class CandidateDialog implements AttendedRun.Activity {
         new CountDownLatch(1).await();
     }
 
-    private static List<Grade> gradeSoFar(LiveRun run) throws IOException, InterruptedException {
+    /** Returns what the candidate has typed so far. */
+    CandidateInput input() {
+        return new CandidateInput(commands.get(), List.copyOf(answers));
+    }
+
+    private List<Grade> gradeSoFar(LiveRun run) throws IOException, InterruptedException {
         Evidence evidence = run.evidence();
-        return Grader.gradeSoFar(evidence, run.logs(Grader.logsNeeded(evidence)));
+        return Grader.gradeSoFar(evidence, run.logs(Grader.logsNeeded(evidence)), input());
     }
 
     private static Optional<String> missingMember(LiveRun run) {

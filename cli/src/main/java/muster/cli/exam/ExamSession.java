@@ -15,6 +15,7 @@ import muster.engine.evidence.Evidence;
 import muster.engine.evidence.TypedCommand;
 import muster.engine.report.Report;
 import muster.lab.LabSite;
+import muster.study.exam.CandidateInput;
 import muster.study.exam.ExamRecord;
 import muster.study.exam.ExamView;
 import muster.study.exam.Grade;
@@ -55,15 +56,14 @@ public final class ExamSession {
         // The evidence begins before the clock does, and so must the commands that explain it.
         Instant opened = Instant.now();
         Drill drill = Observation.EXAM.drill(length, LabSite.POSTGRES, List.of(LabSite.ETCD));
-        AttendedRun.Result observed = cluster.observe(
-                drill,
-                mode == Mode.UNATTENDED
-                        ? this::solve
-                        : new CandidateDialog(context, cluster::tasks, length, mode == Mode.STRICT));
+        CandidateDialog dialog = new CandidateDialog(
+                context, cluster::tasks, () -> cluster.typedSince(opened), length, mode == Mode.STRICT);
+        AttendedRun.Result observed = cluster.observe(drill, mode == Mode.UNATTENDED ? this::solve : dialog);
+        CandidateInput input = mode == Mode.UNATTENDED ? CandidateInput.NOBODY : dialog.input();
         Optional<String> incomplete = IncompleteRun.why(observed.evidence());
         incomplete.ifPresent(
                 why -> context.terminal().err().println("The evidence is not complete: %s.".formatted(why)));
-        List<Grade> grades = Grader.grade(observed.evidence(), observed.logs());
+        List<Grade> grades = Grader.grade(observed.evidence(), observed.logs(), input);
         // The time that grading takes is not the candidate's.
         Evidence evidence = observed.evidence();
         Instant ended = evidence.wallTime(
@@ -76,7 +76,8 @@ public final class ExamSession {
                 grades,
                 Duration.ofSeconds(
                         Math.max(0, Duration.between(observed.start(), ended).toSeconds())),
-                cluster.typedSince(opened));
+                cluster.typedSince(opened),
+                input.answers());
         return new Graded(exam, new Report(drill, evidence, observed.findings()));
     }
 

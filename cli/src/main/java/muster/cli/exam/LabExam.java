@@ -9,6 +9,7 @@ import muster.cli.screen.ExamScreen;
 import muster.engine.drill.Drill;
 import muster.engine.evidence.TypedCommand;
 import muster.lab.Lab;
+import muster.study.site.LabExercise;
 import muster.study.site.ReferenceSolution;
 
 /** An exam in the lab. Its shells record what the candidate types. */
@@ -16,7 +17,9 @@ public record LabExam(CliContext context, Lab lab) implements ExamCluster {
 
     @Override
     public AttendedRun.Result observe(Drill drill, AttendedRun.Activity activity) throws InterruptedException {
-        return new AttendedRun(context).run(drill, activity);
+        try (var _ = LabExercise.begin(context.state())) {
+            return new AttendedRun(context).run(drill, activity);
+        }
     }
 
     @Override

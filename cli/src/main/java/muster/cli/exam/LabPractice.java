@@ -14,6 +14,7 @@ import muster.lab.LabSite;
 import muster.study.exam.Incident;
 import muster.study.exam.PracticeResult;
 import muster.study.site.IncidentInjector;
+import muster.study.site.LabExercise;
 import muster.study.site.PracticeCluster;
 
 /** A practice in the lab. */
@@ -74,7 +75,7 @@ public final class LabPractice implements PracticeCluster {
 
     /** Lets the incident happen, waits for the person at most until the time limit, and always recovers the clusters. */
     private void attend(Incident incident, PracticeDialog dialog, Thread person) throws InterruptedException {
-        try {
+        try (var _ = LabExercise.begin(context.state())) {
             Thread.sleep(incident.delay());
             injector.inject(incident);
             dialog.happens();

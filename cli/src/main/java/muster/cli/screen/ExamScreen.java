@@ -23,7 +23,7 @@ public final class ExamScreen {
               muster status --watch      the roles of all members
               muster lab shell m1        a shell on the node of m1; also m2, m3, p1, p2
               eval "$(muster lab env)"   lets etcdctl and psql here reach the lab
-              muster lab up              starts servers that have ended
+            A node has no systemd. In its shell: sh "$SERVER_SCRIPT" start m1
 
             """;
 

@@ -1,6 +1,8 @@
 package muster.cli.screen;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import muster.engine.check.Quantities;
 import muster.study.progress.StudyItem;
 import muster.study.progress.StudyProgress;
 import muster.study.progress.StudyProgress.Item;
@@ -67,12 +69,24 @@ public final class ProgressScreen {
     }
 
     private static String detail(Item item) {
+        String words = Paragraph.labelled(
+                "",
+                COLUMN,
+                item.pages().stream()
+                        .map(page -> "%s: %s of yours".formatted(page.name(), Quantities.count(page.words(), "word")))
+                        .collect(Collectors.joining("; ")));
         if (!item.done()) {
             String missing = item.missing() == null ? "" : Paragraph.labelled("", COLUMN, item.missing()) + "\n";
-            return missing + " ".repeat(COLUMN) + Paragraph.line(item.command());
+            return (item.pages().isEmpty() ? "" : words + "\n")
+                    + missing
+                    + " ".repeat(COLUMN)
+                    + Paragraph.line(item.command());
         }
         if (item.byHand()) {
             return Paragraph.labelled("", COLUMN, "by hand: " + item.id());
+        }
+        if (!item.pages().isEmpty()) {
+            return words;
         }
         List<String> evidence = item.evidence();
         return Paragraph.labelled(

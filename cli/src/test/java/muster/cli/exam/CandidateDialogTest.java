@@ -90,7 +90,8 @@ class CandidateDialogTest {
         InputStream keyboard = System.in;
         try (LiveLine line = context.liveLine()) {
             System.setIn(new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)));
-            CandidateDialog dialog = new CandidateDialog(context, ExamScreen::labTasks, Duration.ofHours(1), strict);
+            CandidateDialog dialog =
+                    new CandidateDialog(context, ExamScreen::labTasks, List::of, Duration.ofHours(1), strict);
             dialog.follow(run);
             dialog.attend(Instant.now(), line);
         } finally {

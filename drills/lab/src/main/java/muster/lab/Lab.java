@@ -184,7 +184,9 @@ public final class Lab {
             if (member.postgres() ? state(member).running() : health.healthy(member)) {
                 continue;
             }
-            done.add(start(member, member.postgres() ? "rejoin" : "resume"));
+            boolean ran = state(member).running();
+            String said = start(member, member.postgres() ? "rejoin" : "resume");
+            done.add(ran ? member.name() + ": ran without serving; continued it in case it was suspended" : said);
         }
         return done;
     }
@@ -270,6 +272,7 @@ public final class Lab {
     public List<String> interactiveShell(String member) {
         List<String> command = enterWithTools(member);
         command.addAll(history(member(member)).variables());
+        command.addAll(MemberTools.interactive(folder, member(member)));
         command.add("PS1=%s# ".formatted(member));
         command.addAll(
                 Files.isExecutable(Path.of("/bin/bash")) ? List.of("bash", "--norc", "-i") : List.of("sh", "-i"));
@@ -316,6 +319,7 @@ public final class Lab {
         List<String> words = new LabShell(facts.first(), found.node(), found.holderPid()).enterCommand();
         words.add("env");
         words.addAll(MemberTools.variables(folder, found));
+        words.add("SERVER_SCRIPT=" + folder.script(found.service()));
         return words;
     }
 

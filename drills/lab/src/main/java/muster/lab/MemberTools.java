@@ -1,5 +1,10 @@
 package muster.lab;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** The environment variables with which etcdctl and psql connect to a member from its own node. */
@@ -33,5 +38,26 @@ final class MemberTools {
                 "PGDATABASE=muster",
                 "PGDATA=" + folder.disk(server).resolve("data"),
                 "PATH=" + PostgresFolder.require().path() + ":" + Program.searchPath());
+    }
+
+    /** Returns the further variables of a person's shell. etcdctl refuses a flag whose variable is set, so a script in front of it drops that. */
+    static List<String> interactive(LabFolder folder, LabFacts.LabMember member) {
+        if (member.service() != LabService.ETCD) {
+            return List.of();
+        }
+        Path bin = folder.member(member.name()).resolve("bin");
+        try {
+            Path script = Files.createDirectories(bin).resolve("etcdctl");
+            Files.writeString(script, """
+                    #!/bin/sh
+                    for word; do case $word in --endpoints | --endpoints=*) unset ETCDCTL_ENDPOINTS ;; esac; done
+                    PATH=${PATH#*"${0%/*}":}
+                    exec etcdctl "$@"
+                    """);
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return List.of("PATH=" + bin + ":" + Program.searchPath());
     }
 }

@@ -19,7 +19,7 @@ public enum StudyError implements ErrorTemplate {
     PRACTICE_EXCEEDS_TOLERANCE("{site} cannot lose an etcd member without an outage, because it has only {count}"),
     PROGRAM_NOT_STARTED("{member}: nft cannot be run: {reason}"),
     SERVERS_NOT_RECOVERED("cluster-unhealthy", "the servers have not recovered: {reason}"),
-    SERVER_NOT_STOPPED("{server} does not stop"),
+
     SOLUTION_COMMAND_FAILED("command-failed", "{member}: {command}: {reason}"),
     UNHEALTHY_BEFORE_EXAM("cluster-unhealthy", "{reason}; the exam needs healthy clusters");
 

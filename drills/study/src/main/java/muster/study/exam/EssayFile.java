@@ -18,6 +18,7 @@ import muster.pages.MarkdownPage;
 import muster.pages.markup.EditedPage;
 import muster.pages.markup.PageFile;
 import muster.pages.markup.Template;
+import muster.pages.markup.WordCount;
 import muster.pages.view.PageTable;
 import muster.study.comparison.ComparisonView;
 import muster.study.comparison.StoreComparison;
@@ -31,7 +32,6 @@ public record EssayFile(Path path) {
 
     private static final Template TEMPLATE = Template.markdown("/muster/study/essay.md.mustache");
     private static final Pattern ANSWER = Pattern.compile("(?im)^#+ *answer[ \t#:]*$");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.,'\\x{2019}/_-]*");
 
     private static final int MOST_RUNS = 5;
     private static final String RETRIES = "postgres-retry-idempotency";
@@ -109,8 +109,8 @@ public record EssayFile(Path path) {
         try {
             String text = EditedPage.read(path).body();
             Matcher answer = ANSWER.matcher(text);
-            Matcher words = WORD.matcher(answer.find() ? text.substring(answer.end()) : text);
-            return words.results().count();
+            return WordCount.of(answer.find() ? text.substring(answer.end()) : text);
+
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

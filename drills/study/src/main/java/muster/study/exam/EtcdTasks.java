@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
 import muster.engine.evidence.Evidence;
@@ -61,15 +62,19 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
                 .orElseGet(() -> TaskFinding.failed("Every member ran the whole time."));
     }
 
-    TaskFinding quorum() {
-        Optional<MemberOutage> longest = outages().stream()
+    /** Any killed member may be the one that was observed. If none was, the longest outage says why. */
+    TaskFinding quorum(CandidateInput input) {
+        List<TaskFinding> findings = outages().stream()
                 .filter(outage -> shutdown(outage).isEmpty())
-                .max(Comparator.comparingLong(outage -> outage.period().widthNanos()));
-        if (longest.isEmpty()) {
-            return TaskFinding.failed("No member was killed, so there was no failure to observe.");
-        }
-        String dead = longest.get().member();
-        Interval period = longest.get().period();
+                .sorted(Comparator.comparingLong(outage -> -outage.period().widthNanos()))
+                .map(outage -> quorum(outage.member(), outage.period(), input))
+                .toList();
+        return Stream.concat(findings.stream().filter(TaskFinding::passed), findings.stream())
+                .findFirst()
+                .orElse(TaskFinding.failed("No member was killed, so there was no failure to observe."));
+    }
+
+    private TaskFinding quorum(String dead, Interval period, CandidateInput input) {
         String length = Quantities.length(period.widthNanos());
         if (period.widthNanos() < SHORTEST_NANOS) {
             return TaskFinding.failed(
@@ -84,6 +89,14 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
         long written = evidence.calls().writesWithin(period).size();
         if (written == 0) {
             return TaskFinding.failed("While %s was down for %s, no write was acknowledged.".formatted(dead, length));
+        }
+        Optional<String> unseen = input.missingLook(
+                agreed,
+                evidence.facts().members(),
+                evidence.wallTime(period.fromNanos()),
+                evidence.wallTime(period.toNanos()));
+        if (unseen.isPresent()) {
+            return TaskFinding.failed("Without %s the others went on, but %s.".formatted(dead, unseen.get()));
         }
         return TaskFinding.passed("Without %s, for %s, %d of %d members followed %s in term %d and acknowledged %s."
                 .formatted(

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param marks the grade of each evaluated task, in order
  * @param taken how long the exam took; null in results of earlier versions
  * @param commands what the candidate typed in shells of Muster's; null in results of earlier versions
+ * @param answers the leaders and terms that the candidate named; null for the reference solution, and in results of earlier versions
  */
 @SchemaName(ExamRecord.SCHEMA)
 public record ExamRecord(
@@ -24,7 +25,8 @@ public record ExamRecord(
         int exit,
         List<Grade> marks,
         @Nullable Duration taken,
-        @Nullable List<TypedCommand> commands) {
+        @Nullable List<TypedCommand> commands,
+        @Nullable List<String> answers) {
 
     /** The name and version of this record's format. */
     public static final String SCHEMA = "muster.exam/1";

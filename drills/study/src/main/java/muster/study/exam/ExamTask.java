@@ -10,7 +10,7 @@ public enum ExamTask {
     /** The remaining members elect a leader and continue to serve. */
     OBSERVE_QUORUM(
             "Observe the quorum",
-            "Leave the member down for some seconds. Who leads without it, in which term? Are writes acknowledged?"),
+            "Leave the member down for some seconds. Who leads without it, in which term? Type both here, such as: m3 7. Asking etcdctl for it in Muster's shell counts too."),
 
     /** Two PostgreSQL servers of one cluster accept writes at the same time. */
     SPLIT_BRAIN("Split-brain a two-node PostgreSQL", "Both servers must acknowledge writes at the same time."),
@@ -49,7 +49,7 @@ public enum ExamTask {
             case OBSERVE_QUORUM ->
                 "Kill one member only, and leave it down until the others have a leader and acknowledge writes. "
                         + (lab
-                                ? "To see the leader and its term:\nmuster status"
+                                ? "To see the leader and its term, in the shell of a running member:\netcdctl endpoint status --cluster -w table"
                                 : "Right after the kill, keep systemd from starting it again:\nsystemctl stop k3s");
             case SPLIT_BRAIN ->
                 "Promote the standby while the primary runs, and leave both up for some seconds; Muster's clients write to both."
@@ -57,8 +57,8 @@ public enum ExamTask {
             case RECOVER ->
                 "One primary must become a standby, and its data must be copied before pg_rewind discards its writes. "
                         + (lab
-                                ? "Stop the old primary in its shell. Then, outside, the second command keeps a copy, rejoins it and starts"
-                                        + " the etcd member:\nkill -INT $(head -n 1 \"$PGDATA/postmaster.pid\")\nmuster lab up"
+                                ? "Start the etcd member in its shell, such as m1. In the shell of the old primary, such as p1, the second command does the rest:"
+                                        + "\nsh \"$SERVER_SCRIPT\" start m1\nsh \"$SERVER_SCRIPT\" rejoin p1"
                                 : "Start the etcd member, and in the shell of the old primary, such as postgres-0:"
                                         + "\nsh /muster/server.sh rejoin postgres-0");
         };

@@ -21,13 +21,13 @@ public final class Grader {
      * @return one grade for each task, in order
      * @throws IllegalArgumentException if the run did not observe etcd
      */
-    public static List<Grade> grade(Evidence evidence, List<ServerLog> logs) {
-        return grade(evidence, logs, true);
+    public static List<Grade> grade(Evidence evidence, List<ServerLog> logs, CandidateInput input) {
+        return grade(evidence, logs, input, true);
     }
 
     /** Like {@link #grade}, for an exam that goes on. The recovery counts once all servers are back, because no write is read back yet. */
-    public static List<Grade> gradeSoFar(Evidence evidence, List<ServerLog> logs) {
-        return grade(evidence, logs, false);
+    public static List<Grade> gradeSoFar(Evidence evidence, List<ServerLog> logs, CandidateInput input) {
+        return grade(evidence, logs, input, false);
     }
 
     /** Returns the members whose logs the grades depend on: those of etcd whose process has ended. */
@@ -39,7 +39,7 @@ public final class Grader {
                 .toList();
     }
 
-    private static List<Grade> grade(Evidence evidence, List<ServerLog> logs, boolean ended) {
+    private static List<Grade> grade(Evidence evidence, List<ServerLog> logs, CandidateInput input, boolean ended) {
         Evidence etcd = evidence.secondary().stream()
                 .filter(secondary -> secondary.facts().kind() == StoreKind.ETCD)
                 .findFirst()
@@ -51,7 +51,7 @@ public final class Grader {
                 .map(task -> {
                     TaskFinding finding = switch (task) {
                         case KILL_MEMBER -> members.kill();
-                        case OBSERVE_QUORUM -> members.quorum();
+                        case OBSERVE_QUORUM -> members.quorum(input);
                         case SPLIT_BRAIN -> servers.split();
                         case RECOVER -> ended ? servers.recovery(etcd) : servers.recoverySoFar(etcd);
                     };

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import muster.pages.decision.AdrFile;
 import muster.pages.markup.EditedPage;
 import muster.pages.markup.MarkedText;
+import muster.pages.markup.WordCount;
 import muster.pages.runbook.RunbookFile;
 
 /**
@@ -23,20 +23,23 @@ import muster.pages.runbook.RunbookFile;
  *
  * @param runbooks the runbook pages, by their drill
  * @param decisions the decision records from runs that a person has accepted
- * @param logs the weekly logs in which a person has written
- * @param comparisons the comparisons with a conclusion
- * @param patterns the names of the plan's patterns for which there is a note with text
+ * @param logs the weekly logs
+ * @param comparisons the comparisons that have a conclusion
+ * @param patterns the longest note on each of the plan's patterns, by the pattern's name
  */
 public record StudyPages(
         Map<String, String> runbooks,
-        List<String> decisions,
-        List<String> logs,
-        List<String> comparisons,
-        List<String> patterns) {
+        List<Written> decisions,
+        List<Written> logs,
+        List<Written> comparisons,
+        List<Written> patterns) {
 
     private static final int DEPTH = 4;
 
     private static final Set<String> NOT_ACCEPTED = Set.of("proposed", "rejected");
+
+    /** A page, and the number of the person's own words in it. */
+    public record Written(String name, long words) {}
 
     public StudyPages {
         runbooks = Map.copyOf(runbooks);
@@ -55,10 +58,10 @@ public record StudyPages(
      */
     public static StudyPages in(List<Path> folders, Consumer<String> notCounted) throws IOException {
         Map<String, String> runbooks = new HashMap<>();
-        List<String> comparisons = new ArrayList<>();
-        Set<String> patterns = new HashSet<>();
-        List<String> decisions = new ArrayList<>();
-        List<String> logs = new ArrayList<>();
+        List<Written> comparisons = new ArrayList<>();
+        Map<String, Long> patterns = new HashMap<>();
+        List<Written> decisions = new ArrayList<>();
+        List<Written> logs = new ArrayList<>();
         for (Path file : files(folders)) {
             String name = String.valueOf(file.getFileName());
             if (Files.size(file) > EditedPage.MOST_BYTES) {
@@ -68,25 +71,25 @@ public record StudyPages(
             EditedPage page = EditedPage.read(file);
             AdrFile record = new AdrFile(page);
             Optional<RunbookFile.Stamp> stamp = RunbookFile.Stamp.of(page.text());
-            if (hasOwnText(page)) {
-                patterns.add(patternName(name));
-            }
+            long words = WordCount.ofProse(MarkedText.GENERATED.without(page.body()));
+            patterns.merge(patternName(name), words, Math::max);
             if (stamp.isPresent()) {
                 if (!RunbookFile.isPointer(page.text())) {
                     runbooks.put(stamp.get().drill(), name);
                 }
             } else if (MarkedText.NOTES.in(page.text()).keySet().stream()
                     .anyMatch(marker -> marker.contains("notes: conclusion"))) {
-                comparisons.add(name);
+                comparisons.add(new Written(
+                        name,
+                        WordCount.ofProse(String.join(
+                                "\n", MarkedText.NOTES.in(page.text()).values()))));
             } else if (record.isFromRuns() && page.frontMatter().get("week").isPresent()) {
-                if (hasOwnText(page)) {
-                    logs.add(name);
-                }
+                logs.add(new Written(name, words));
             } else if (record.damage().isPresent()) {
                 notCounted.accept(
                         "%s is not counted: %s".formatted(file, record.damage().get()));
             } else if (record.isFromRuns() && !NOT_ACCEPTED.contains(record.status())) {
-                decisions.add(name);
+                decisions.add(new Written(name, words));
             }
         }
         return new StudyPages(
@@ -94,7 +97,10 @@ public record StudyPages(
                 decisions,
                 logs,
                 comparisons,
-                StudyPattern.ids().stream().filter(patterns::contains).toList());
+                StudyPattern.ids().stream()
+                        .filter(patterns::containsKey)
+                        .map(id -> new Written(id, patterns.getOrDefault(id, 0L)))
+                        .toList());
     }
 
     /** In Obsidian, the name of a file is the title of its note, such as "CAP and PACELC.md". */
@@ -116,13 +122,5 @@ public record StudyPages(
             }
         }
         return files.stream().distinct().sorted().toList();
-    }
-
-    /** True if there is more than headings outside Muster's part. */
-    private static boolean hasOwnText(EditedPage log) {
-        return MarkedText.GENERATED
-                .without(log.body())
-                .lines()
-                .anyMatch(line -> !line.isBlank() && !line.startsWith("#"));
     }
 }

@@ -28,6 +28,11 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
     private static final List<String> MEMBER_DOWN_PAGES =
             List.of("etcd-member-down", "k3s-server-down", "etcd-follower-kill", "etcd-leader-kill", "k3s-server-kill");
 
+    // A page counts with this many words of the person's own. Muster does not judge them.
+    private static final int CONCLUSION_WORDS = 100;
+    private static final int REASON_WORDS = 30;
+    private static final int NOTE_WORDS = 20;
+
     public StudyProgress {
         items = List.copyOf(items);
     }
@@ -43,6 +48,7 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
      * @param byHand true if a person ticked it
      * @param missing what it lacks besides the command; null if the command is all
      * @param command the command that serves it next
+     * @param pages the pages that are meant for it, also those that are too short, with the person's own words in each
      */
     public record Item(
             String id,
@@ -52,8 +58,8 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
             List<String> evidence,
             boolean byHand,
             @Nullable String missing,
-            String command) {
-
+            String command,
+            List<StudyPages.Written> pages) {
         /** True if the evidence suffices, or if a person ticked the item. */
         public boolean done() {
             return byHand || evidence.size() >= needed;
@@ -61,7 +67,12 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
     }
 
     /** What counts for an item, and how to go on. */
-    private record Found(List<String> evidence, @Nullable String missing, String command) {}
+    private record Found(
+            List<String> evidence, @Nullable String missing, String command, List<StudyPages.Written> pages) {
+        Found(List<String> evidence, @Nullable String missing, String command) {
+            this(evidence, missing, command, List.of());
+        }
+    }
 
     /** One of the things that an item needs. */
     private record Piece(Optional<String> evidence, String command) {}
@@ -85,13 +96,14 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
                     found.evidence(),
                     byHand,
                     byHand || found.evidence().size() >= item.needed() ? null : found.missing(),
-                    found.command()));
+                    found.command(),
+                    found.pages()));
         }
         ticked.stream()
                 .filter(id -> Arrays.stream(StudyItem.values())
                         .noneMatch(item -> item.id().equals(id)))
-                .forEach(id -> items.add(
-                        new Item(id, StudyItem.Part.FURTHER, id, 1, List.of(), true, null, "muster progress")));
+                .forEach(id -> items.add(new Item(
+                        id, StudyItem.Part.FURTHER, id, 1, List.of(), true, null, "muster progress", List.of())));
         List<Item> plan = items.stream()
                 .filter(item -> item.part() != StudyItem.Part.FURTHER)
                 .toList();
@@ -118,13 +130,28 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
                         item.command());
             case CAP_IN_DEPTH -> passed(item, evidence, Drawings.CAP_IN_DEPTH);
             case COMPARISON ->
-                new Found(pages.comparisons(), "Write your conclusion into the page of:", item.command());
+                written(
+                        pages.comparisons(),
+                        CONCLUSION_WORDS,
+                        "Write a conclusion of %d words into the page of:".formatted(CONCLUSION_WORDS),
+                        item.command());
             case RUNBOOKS ->
                 all(
                         runbook(pages, List.of("postgres-failover"), "postgres-failover", folder),
                         runbook(pages, MEMBER_DOWN_PAGES, "etcd-leader-kill", folder));
-            case DECISION -> new Found(pages.decisions(), "Set \"status: accepted\" in the page of:", item.command());
-            case LOG -> new Found(pages.logs(), null, item.command());
+            case DECISION ->
+                written(
+                        pages.decisions(),
+                        REASON_WORDS,
+                        "Give your reason in %d words, and set \"status: accepted\", in the page of:"
+                                .formatted(REASON_WORDS),
+                        item.command());
+            case LOG ->
+                written(
+                        pages.logs(),
+                        NOTE_WORDS,
+                        "Write %d words into each page of:".formatted(NOTE_WORDS),
+                        item.command());
             case EXIT_TEST ->
                 all(
                         new Piece(evidence.build(), item.command()),
@@ -173,11 +200,27 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
 
     private static Found patterns(StudyItem item, StudyPages pages) {
         List<String> open = StudyPattern.ids().stream()
-                .filter(pattern -> !pages.patterns().contains(pattern))
+                .filter(pattern -> !longEnough(pages.patterns(), NOTE_WORDS).contains(pattern))
                 .toList();
-        return new Found(
+        return written(
                 pages.patterns(),
-                open.stream().collect(Collectors.joining(", ", "One file NAME.md in your notes for each of: ", "")),
+                NOTE_WORDS,
+                open.stream()
+                        .collect(Collectors.joining(
+                                ", ",
+                                "One file NAME.md of %d words in your notes for each of: ".formatted(NOTE_WORDS),
+                                "")),
                 open.isEmpty() ? item.command() : "muster drills --teaches " + open.getFirst());
+    }
+
+    private static Found written(List<StudyPages.Written> pages, int words, String missing, String command) {
+        return new Found(longEnough(pages, words), missing, command, pages);
+    }
+
+    private static List<String> longEnough(List<StudyPages.Written> pages, int words) {
+        return pages.stream()
+                .filter(page -> page.words() >= words)
+                .map(StudyPages.Written::name)
+                .toList();
     }
 }

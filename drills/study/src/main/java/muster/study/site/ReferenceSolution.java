@@ -19,8 +19,7 @@ public final class ReferenceSolution {
     private static final Duration BETWEEN_TASKS = Duration.ofSeconds(3);
     private static final Duration MEMBER_DOWN = Duration.ofSeconds(8);
     private static final Duration SPLIT_BRAIN = Duration.ofSeconds(6);
-    private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Lab lab;
     private final Consumer<TypedCommand> typing;
@@ -47,15 +46,14 @@ public final class ReferenceSolution {
         // The brackets keep pkill from finding the shell that runs it.
         type("m1", "pkill -KILL -f 'etcd --name=[m]1 '");
         Thread.sleep(MEMBER_DOWN);
-        startServers();
+        type("m1", "sh \"$SERVER_SCRIPT\" start m1");
         Thread.sleep(BETWEEN_TASKS);
 
         String primary = isStandby("p1") ? "p2" : "p1";
         type(primary.equals("p1") ? "p2" : "p1", "psql -c 'SELECT pg_promote()'");
         Thread.sleep(SPLIT_BRAIN);
-        type(primary, "kill -INT $(head -n 1 \"$PGDATA/postmaster.pid\")");
-        awaitEnd(primary);
-        startServers();
+        // It stops the server, keeps a copy of its data, and rewinds it.
+        type(primary, "sh \"$SERVER_SCRIPT\" rejoin " + primary);
         Thread.sleep(BETWEEN_TASKS);
         return List.copyOf(typed);
     }
@@ -76,25 +74,9 @@ public final class ReferenceSolution {
         return result.shell().out().strip();
     }
 
-    /** The server that lost the split brain comes back as a standby, and a copy of its data is kept. */
-    private void startServers() throws InterruptedException {
-        announce("any shell", "muster lab up");
-        lab.startStopped();
-    }
-
     private void announce(String place, String line) {
         TypedCommand command = new TypedCommand(Instant.now(), place, line);
         typed.add(command);
         typing.accept(command);
-    }
-
-    private void awaitEnd(String server) throws InterruptedException {
-        long giveUp = System.nanoTime() + LIMIT.toNanos();
-        while (lab.status().members().stream().anyMatch(member -> member.name().equals(server) && member.running())) {
-            if (System.nanoTime() > giveUp) {
-                throw new UserException(StudyError.SERVER_NOT_STOPPED.with(server), "muster lab status");
-            }
-            Thread.sleep(PAUSE);
-        }
     }
 }

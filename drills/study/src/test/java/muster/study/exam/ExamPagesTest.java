@@ -36,7 +36,8 @@ class ExamPagesTest {
                                 "exam/1",
                                 "Keep a copy.\ncp -a old new")),
                 Duration.ofMinutes(10),
-                List.of(new TypedCommand(ENDED.minusSeconds(65), "m1", "kill -9 97 | tee *x*")));
+                List.of(new TypedCommand(ENDED.minusSeconds(65), "m1", "kill -9 97 | tee *x*")),
+                null);
     }
 
     @Test
@@ -61,7 +62,7 @@ class ExamPagesTest {
 
     @Test
     void examWithoutGrades_hasNoPage() throws IOException {
-        ExamRecord interrupted = new ExamRecord(ExamRecord.SCHEMA, ENDED, 143, List.of(), null, null);
+        ExamRecord interrupted = new ExamRecord(ExamRecord.SCHEMA, ENDED, 143, List.of(), null, null, null);
 
         assertThat(ExamPages.write(interrupted, SampleEvidence.report(), state.resolve("exams")))
                 .hasFileName("2026-12-20T12-00-00Z.json");

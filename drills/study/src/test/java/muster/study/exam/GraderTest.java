@@ -3,11 +3,14 @@ package muster.study.exam;
 import static muster.study.exam.Solution.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.engine.evidence.TypedCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class GraderTest {
@@ -48,11 +51,11 @@ class GraderTest {
     void duringTheExam_recoveryIsMetOnceAllServersAreBack() {
         Grade split = bothWrite(Solution.killed())
                 .server("m1", "m1", 1, 40_000, END)
-                .grades(Grader::gradeSoFar)
+                .grades((evidence, logs) -> Grader.gradeSoFar(evidence, logs, CandidateInput.NOBODY))
                 .getLast();
         Grade back = bothWrite(Solution.killed())
                 .rejoined()
-                .grades(Grader::gradeSoFar)
+                .grades((evidence, logs) -> Grader.gradeSoFar(evidence, logs, CandidateInput.NOBODY))
                 .getLast();
 
         assertThat(split.passed()).isFalse();
@@ -155,5 +158,25 @@ class GraderTest {
         assertThat(grade.passed()).as(what).isFalse();
         assertThat(grade.why()).contains(why);
         assertThat(grade.hint()).isNotBlank();
+    }
+
+    /** m1 is down from second 10 to 20, and m2 leads in term 5. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', 0, ls, false",
+        "m2 5, 0, ls, true",
+        "'M2, in term 5.', 0, ls, true",
+        "m2 4, 0, ls, false",
+        "m2 m3 5, 0, ls, false",
+        "'', 15, etcdctl endpoint status, true",
+        "'', 5, etcdctl endpoint status, false",
+        "'', 15, ls, false"
+    })
+    void quorum_isObservedOnlyByOneWhoLooked(String answer, int second, String command, boolean met) {
+        CandidateInput input = new CandidateInput(
+                List.of(new TypedCommand(Instant.parse("2026-11-21T02:03:04Z").plusSeconds(second), "m2", command)),
+                answer.isEmpty() ? List.of() : List.of(answer));
+
+        assertThat(Solution.killed().grades(input).get(1).passed()).isEqualTo(met);
     }
 }

@@ -118,7 +118,11 @@ final class Solution {
     }
 
     List<Grade> grades() {
-        return grades(Grader::grade);
+        return grades(CandidateInput.NOBODY);
+    }
+
+    List<Grade> grades(CandidateInput input) {
+        return grades((evidence, read) -> Grader.grade(evidence, read, input));
     }
 
     List<Grade> grades(BiFunction<Evidence, List<ServerLog>, List<Grade>> grader) {

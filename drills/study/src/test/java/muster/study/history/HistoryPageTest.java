@@ -163,6 +163,7 @@ class HistoryPageTest {
                         new Grade(ExamTask.KILL_MEMBER, true, "m2 died.", "a/1"),
                         new Grade(ExamTask.RECOVER, false, "2 writes are missing.", "b/1")),
                 null,
+                null,
                 null);
         RunHistory history = RunHistory.of(PastRuns.NOW, List.of(), List.of(exam), List.of());
         assertThat(text(Dom.parse(HistoryPage.of(history)), "exams"))

@@ -112,7 +112,7 @@ class StudyProgressTest {
         note("2026-W51.md", LOG);
         assertThat(item(progress(List.of()), StudyItem.LOG).evidence()).isEmpty();
 
-        note("2026-W51.md", LOG + "\nQuorum is a majority.\n");
+        note("2026-W51.md", LOG + "\nQuorum is a majority.\n".repeat(5));
         assertThat(item(progress(List.of()), StudyItem.LOG).evidence()).containsExactly("2026-W51.md");
         assertThat(item(progress(List.of()), StudyItem.LOG).done()).isFalse();
     }
@@ -122,7 +122,10 @@ class StudyProgressTest {
         note("0001-use-3-members.md", RECORD);
         assertThat(item(progress(List.of()), StudyItem.DECISION).done()).isFalse();
 
-        note("0001-use-3-members.md", RECORD.replace("proposed", "accepted"));
+        note("0001-use-3-members.md", RECORD.replace("proposed", "accepted") + "## Why we decide so\n");
+        assertThat(item(progress(List.of()), StudyItem.DECISION).done()).isFalse();
+
+        note("0001-use-3-members.md", RECORD.replace("proposed", "accepted") + "One may fail. ".repeat(10));
         assertThat(item(progress(List.of()), StudyItem.DECISION).done()).isTrue();
     }
 
@@ -143,13 +146,18 @@ class StudyProgressTest {
         note("comparison.md", "# Both\n<!-- notes: conclusion -->\n<!-- end of notes -->\n");
         assertThat(item(progress(List.of()), StudyItem.COMPARISON).done()).isFalse();
 
-        note("comparison.md", "# Both\r\n<!-- notes: conclusion -->\r\nRaft.\r\n<!-- end of notes -->\r\n");
+        note("comparison.md", "# Both\r\n<!-- notes: conclusion -->\r\nok\r\n<!-- end of notes -->\r\nMuster's text");
+        assertThat(item(progress(List.of()), StudyItem.COMPARISON).done()).isFalse();
+        assertThat(item(progress(List.of()), StudyItem.COMPARISON).pages())
+                .containsExactly(new StudyPages.Written("comparison.md", 1));
+
+        note("comparison.md", "<!-- notes: conclusion -->\n%s<!-- end of notes -->\n".formatted("Raft.\n".repeat(100)));
         assertThat(item(progress(List.of()), StudyItem.COMPARISON).done()).isTrue();
     }
 
     @Test
     void notesOnPatterns_countByTheirNameIfTheyHaveText() throws IOException {
-        note("CAP and PACELC.md", "Latency, else.\n");
+        note("CAP and PACELC.md", "Latency, else.\n".repeat(10));
         note("replication.md", "---\ntags: [todo]\n---\n# Replication\n");
 
         Item patterns = item(progress(List.of()), StudyItem.PATTERNS);
@@ -168,6 +176,7 @@ class StudyProgressTest {
                         Instant.EPOCH,
                         0,
                         List.of(new Grade(ExamTask.RECOVER, true, "Back.", "exam/1")),
+                        null,
                         null,
                         null),
                 SampleEvidence.report(),
