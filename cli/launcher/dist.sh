@@ -28,11 +28,10 @@ step() {
     exit 1
 }
 
+# shellcheck disable=SC2046 # the list has patterns
 copy_files() {
     mkdir -p "$lib/lib" "$tree/bin" "$tree/share/man/man1" "$tree/share/bash-completion/completions" &&
-        (cd "$home" && tar -cf - muster README.md docs cli/launcher/*.sh cli/launcher/completion.bash cli/launcher/jvm.options \
-            drills/catalog/*.yaml drills/catalog/*.json drills/*/*.schema.json runbooks dashboards \
-            k8s-manifests adr .github/SECURITY.md) >"$dist/files.tar" &&
+        (cd "$home" && tar -cf - $(cat cli/launcher/installed-files.txt)) >"$dist/files.tar" &&
         tar -C "$lib" -xf "$dist/files.tar" && rm "$dist/files.tar" &&
         # The copy in a checkout may have its owner's passwords.
         sed -i 's/=.*/=change-me/' "$lib/k8s-manifests/postgres/passwords.env" &&

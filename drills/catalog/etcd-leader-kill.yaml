@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The etcd leader dies
 believes: Losing the leader stops writes for one election, and loses no acknowledged write.
-teaches: [consensus, leader-election, quorum]
+teaches: [consensus, leader-election, quorum, first-steps]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -2,7 +2,7 @@
 # Repeats a finding of Jepsen's analysis of etcd 3.4.3 (Kyle Kingsbury, 2020): https://jepsen.io/analyses/etcd-3.4.3
 title: A lock's holder is paused; fencing saves it
 believes: A lease lock alone loses updates when its holder is paused. A write that carries the lock's revision as a fencing token loses none.
-teaches: [fencing, lease, distributed-lock, distributed-time, consensus, jepsen, mistakes]
+teaches: [fencing, lease, distributed-lock, distributed-time, consensus, jepsen, mistakes, first-steps]
 store: etcd
 workload: {kind: lease-lock, clients: 3, rate: 15/s, lease-seconds: 2, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: etcd loses its quorum
 believes: Without a majority nothing can be written, the remaining members still answer local reads, and the recovery loses no acknowledged write.
-teaches: [quorum, consensus, stale-reads, disaster-recovery, cap-and-pacelc]
+teaches: [quorum, consensus, stale-reads, disaster-recovery, cap-and-pacelc, first-steps]
 store: etcd
 workload: {clients: 9, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Your Raft elects a leader
 believes: A new leader follows each failure of the old one, never a second in the same term, and none without a majority.
-teaches: [consensus, leader-election, quorum, own-program]
+teaches: [consensus, leader-election, quorum, own-program, first-steps]
 store: raft-nodes
 workload: {kind: election, within: 10s}
 timeline:

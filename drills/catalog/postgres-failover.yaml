@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: The PostgreSQL primary dies, a standby takes over
 believes: An asynchronous failover costs the last acknowledged writes that the standby had not received; each of them can be identified and salvaged.
-teaches: [failover, replication, rpo, pg-rewind, delivery-semantics]
+teaches: [failover, replication, rpo, pg-rewind, delivery-semantics, first-steps]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=drill.schema.json
 title: Two PostgreSQL primaries accept writes
 believes: A standby that is promoted while the old primary runs causes a split brain; what the losing side acknowledged is identified and salvaged before it is rewound.
-teaches: [split-brain, fencing, timeline, salvage, replication, cap-and-pacelc]
+teaches: [split-brain, fencing, timeline, salvage, replication, cap-and-pacelc, first-steps]
 store: postgres
 workload: {clients: 8, rate: 200/s, keys: 16, reads: 50%, deadline: 1s}
 timeline:

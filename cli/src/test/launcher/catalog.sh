@@ -6,7 +6,7 @@
 #
 # The cluster is the one that MUSTER_TEST_KUBECONFIG, MUSTER_TEST_CONTEXT, MUSTER_TEST_SSH_CONFIG and MUSTER_TEST_NODE name, with the manifests applied.
 # MUSTER_TEST_PATRONI and MUSTER_TEST_CNPG name a PostgreSQL cluster of that manager on it, as NAMESPACE/NAME, with PGUSER and PGPASSWORD.
-# With MUSTER_TEST_SHARE=I/N, it runs the Ith of every N drills.
+# With MUSTER_TEST_SHARE=I/N, it runs the Ith of every N drills. MUSTER_KEEP_RUNS names a folder that gets a copy of the runs.
 set -u
 tree=$1 kind=$2 untested=$3
 shift 3
@@ -108,6 +108,10 @@ for each in $undecided; do
     muster run "$each"
     check "the reference nodes pass the drill $each alone" ended 0
 done
+
+if [ -n "${MUSTER_KEEP_RUNS:-}" ]; then
+    mkdir -p "$MUSTER_KEEP_RUNS" && cp -R "$MUSTER_STATE_HOME"/runs/. "$MUSTER_KEEP_RUNS"
+fi
 
 echo "launcher: $passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -25,6 +25,8 @@ cluster|cluster|20|cluster|tests on a K3s cluster|cluster|
 installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup|cluster|
 lab-k3s|cluster|2||a lab with one K3s server|cluster|systemd-nspawn debootstrap
 catalog|full|20||every drill for the lab once, with shortened times|lab|
+pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium
+tutorials|full|5||the commands of the tutorials, as printed|lab|
 catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster|'
 
 # stage_field NAME text|lane|needs: prints that column of the stage.

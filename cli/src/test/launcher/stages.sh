@@ -150,7 +150,8 @@ stage_programs() {
 }
 
 catalog_share() {
-    as_ordinary env MUSTER_TEST_SHARE="$1/2" sh "$copy/cli/src/test/launcher/catalog.sh" "$copy" lab "$untested" >"$results/catalog-$1.log" 2>&1 </dev/null
+    as_ordinary env MUSTER_TEST_SHARE="$1/2" MUSTER_KEEP_RUNS="$user_home/runs" \
+        sh "$copy/cli/src/test/launcher/catalog.sh" "$copy" lab "$untested" >"$results/catalog-$1.log" 2>&1 </dev/null
 }
 
 # Drills mostly wait, so two labs share them.
@@ -159,7 +160,19 @@ stage_catalog() {
     # A pipeline runs both at once. Unlike jobs in the background, they still get Ctrl-C.
     catalog_share 1 | catalog_share 2
     for share in 1 2; do add_log "$results/catalog-$share.log"; done
+    rm -rf "$target/verify-runs" && mkdir -p "$target/verify-runs"
+    [ ! -d "$user_home/runs" ] || mv "$user_home/runs" "$target/verify-runs/"
 }
+
+stage_pages() {
+    require verify "$installing" chromium || fail 1 "the stage pages lacks Chromium"
+    export MUSTER_TEST_RUNS="$target/verify-runs"
+    java_tests pages pages -Dtest="$(tagged pages "$home")"
+    unset MUSTER_TEST_RUNS
+    require_reports "$home" pages pages
+}
+
+stage_tutorials() { as_user tutorials.sh; }
 
 stage_catalog_k3s() {
     enter_cluster || return 0

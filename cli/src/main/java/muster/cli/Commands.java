@@ -56,6 +56,20 @@ public final class Commands {
 
     private static final int NAME_COLUMN = 12;
 
+    /** What a newcomer sees first. */
+    static final String WAYS_IN = """
+            See a failure, on real servers that Muster starts here:
+              muster tour                      three failures, and what each teaches
+              muster run etcd-leader-kill      one drill; muster drills lists them all
+
+            Learn about your own cluster, without breaking it:
+              muster status                    is it healthy, and what may still fail?
+              muster backup verify             does a backup restore?
+
+            Follow the study plan:
+              muster progress                  what is done, and what to type next
+            """;
+
     /** The groups of commands in the help. */
     enum Group {
         DRILLS("Drills"),
@@ -114,7 +128,7 @@ public final class Commands {
             // The help lists them without picocli, but the parser needs their names to suggest one. The usage line
             // needs one.
             (word.isEmpty() ? all.subList(0, 1) : all).forEach(each -> root.addSubcommand(each.outline()));
-            root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+            root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "\n" + WAYS_IN);
             root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(help, all));
         }
         root.setUsageHelpAutoWidth(false);

@@ -82,11 +82,13 @@ public final class Main {
             return help;
         }
         if (parsed.commandSpec().userObject() instanceof RootCommand && !parsed.hasSubcommand()) {
-            parsed.commandSpec().commandLine().usage(context.terminal().err());
-            return Exit.USAGE;
+            context.terminal().out().println(Commands.WAYS_IN + "\nAll commands: muster --help");
+            return Exit.OK;
         }
         try {
-            context.state().restrictToOwner();
+            if (context.givenState() != null) {
+                context.state().restrictToOwner();
+            }
         } catch (UserException e) {
             return errorReporter.handleExecutionException(
                     e, parsed.commandSpec().commandLine(), parsed);

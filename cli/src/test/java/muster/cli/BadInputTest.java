@@ -58,11 +58,30 @@ class BadInputTest {
     }
 
     @Test
-    void noCommand_printsTheHelp() throws Exception {
+    void noCommand_showsTheWaysIn() throws Exception {
         Typed typed = muster(List.of());
-        assertThat(typed.exit()).isEqualTo(Exit.USAGE);
-        assertThat(typed.err()).startsWith("Usage: muster").contains("  run  ", "muster run etcd-leader-kill");
-        assertThat(typed.out()).isEmpty();
+        assertThat(typed.exit()).isZero();
+        assertThat(typed.out()).containsSubsequence("muster tour", "muster status", "muster progress", "muster --help");
+    }
+
+    @Test
+    void holdPastItsLimit_namesTheLimit() throws Exception {
+        assertThat(muster(List.of("run", "etcd-leader-kill", "--hold", "31m")).err())
+                .contains("the limit of 30m");
+    }
+
+    @Test
+    void onlyCommandsWithState_needAHome(@TempDir Path scratch) throws Exception {
+        Path history = Files.writeString(scratch.resolve("history.edn"), """
+                {:process 0 :type :invoke :f :write :value 1} {:process 0 :type :ok :f :write :value 1}
+                {:process 0 :type :invoke :f :read :value nil} {:process 0 :type :ok :f :read :value 1}
+                """);
+
+        assertThat(Typed.muster(null, Map.of(), "--help").exit()).isZero();
+        assertThat(Typed.muster(null, Map.of(), "--version").exit()).isZero();
+        assertThat(Typed.muster(null, Map.of(), "check", history.toString()).exit())
+                .isZero();
+        assertThat(Typed.muster(null, Map.of(), "runs").err()).contains("HOME is not set");
     }
 
     @Test

@@ -12,12 +12,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import muster.catalog.DrillFolder;
 import muster.catalog.DrillReader;
+import muster.catalog.DrillTopic;
 import muster.engine.drill.Drill;
 import muster.pages.decision.RunOptions;
 import muster.pages.runbook.SiteKind;
 import muster.sites.DrillGroup;
 import muster.sites.SiteDrills;
+import muster.study.progress.StudyPattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,28 +33,35 @@ class DrillsCommandTest {
     private Path state;
 
     @Test
-    void drills_areListedOnePerLineUnderTheirStore() throws Exception {
+    void drills_areListedByQuestion_withTheirMarks() throws Exception {
         List<String> lines = drills();
 
-        assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThan(80));
-        assertThat(lines).containsSubsequence("etcd", "PostgreSQL", "K3s");
-        assertThat(lines.subList(lines.indexOf("etcd"), lines.indexOf("PostgreSQL")))
-                .filteredOn(line -> line.startsWith("  "))
-                .isNotEmpty()
-                .allSatisfy(line -> assertThat(line).startsWith("  etcd-"));
-        assertThat(lines)
-                .filteredOn(line -> line.startsWith("  etcd-leader-kill "))
-                .hasSize(1);
+        assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+        assertThat(String.join("\n", lines))
+                .containsOnlyOnce("etcd-leader-kill ")
+                .containsSubsequence(
+                        DrillTopic.CRASH.question(),
+                        "etcd-leader-kill *",
+                        "k3s-server-kill +",
+                        DrillTopic.MAINTENANCE.question(),
+                        "patroni-switchover +",
+                        DrillTopic.MISTAKES.question(),
+                        "dynamo-cart  ",
+                        DrillTopic.OWN_PROGRAM.question());
     }
 
     @Test
-    void titles_areNotTruncated() throws Exception {
-        assertThat(drills()).noneMatch(line -> line.endsWith("…"));
+    void eachPatternOfThePlan_hasADrill() {
+        assertThat(new DrillFolder(Path.of("../drills/catalog"), List.of())
+                        .list().drills().stream().flatMap(each -> each.drill().teaches().stream()))
+                .containsAll(StudyPattern.ids());
     }
 
     @Test
     void storeSiteAndWord_filterTheList() throws Exception {
-        assertThat(drills("--store", "postgres")).contains("PostgreSQL").doesNotContain("etcd", "K3s");
+        assertThat(names("--store", "postgres"))
+                .contains("postgres-failover")
+                .doesNotContain("etcd-leader-kill", "k3s-node-loss");
         assertThat(names("disk", "--store", "etcd")).containsExactly("etcd-disk-full");
         assertThat(names("--site", "lab"))
                 .contains("etcd-leader-kill", "postgres-failover")
@@ -102,7 +112,9 @@ class DrillsCommandTest {
                 .isEqualTo(names("--teaches", "cap-and-pacelc"))
                 .contains("etcd-partition-halves");
         // The pattern is sharding, which no partition of the network teaches.
-        assertThat(names("--teaches", "partitioning")).isEmpty();
+        assertThat(names("--teaches", "partitioning"))
+                .contains("dynamo-quorums")
+                .doesNotContain("etcd-partition-halves");
 
         Typed unknown = Typed.muster(state, Map.of(), "drills", "--teaches", "cap");
         assertThat(unknown.exit()).isEqualTo(64);
@@ -120,7 +132,7 @@ class DrillsCommandTest {
 
     private List<String> names(String... arguments) throws Exception {
         return drills(arguments).stream()
-                .filter(line -> line.startsWith("  "))
+                .filter(line -> line.matches("  \\S.*"))
                 .map(line -> line.strip().split(" ", 2)[0])
                 .toList();
     }

@@ -81,7 +81,7 @@ class NamedCommandsTest {
     }
 
     @Test
-    void linksOfDocuments_leadToFilesAndHeadings() throws IOException {
+    void linksOfDocuments_leadToFilesAndHeadings_alsoInAnInstallation() throws IOException {
         Pattern link = Pattern.compile("\\]\\((?![a-z]+:)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
         List<String> broken = new ArrayList<>();
         int links = 0;
@@ -94,6 +94,7 @@ class NamedCommandsTest {
                     links++;
                     Path target = found.group(1).isEmpty() ? page : page.resolveSibling(found.group(1));
                     if (!Files.exists(target)
+                            || (installed(page) && !installed(target))
                             || (found.group(2) != null && !anchors(target).contains(found.group(2)))) {
                         broken.add(page + ": " + found.group());
                     }
@@ -114,5 +115,15 @@ class NamedCommandsTest {
                         .replaceAll("[^\\p{L}\\p{N} _-]", "")
                         .replace(' ', '-'))
                 .toList();
+    }
+
+    /** True if a package has this file, or some of this folder. */
+    private static boolean installed(Path path) throws IOException {
+        Path file = Path.of("..").relativize(path.normalize());
+        return Files.readAllLines(Path.of("launcher/installed-files.txt")).stream()
+                .anyMatch(pattern -> Path.of(pattern).startsWith(file)
+                        || file.getFileSystem()
+                                .getPathMatcher("glob:" + pattern + "{,/**}")
+                                .matches(file));
     }
 }

@@ -22,8 +22,16 @@ final class RecordedState {
 
     /** Adds one run each of four client programs, which version 0.2.0 recorded. */
     static void addProgramRuns(Path state) throws Exception {
-        URI zip = Objects.requireNonNull(RecordedState.class.getResource("program-runs.zip"))
-                .toURI();
+        unpack("program-runs.zip", state);
+    }
+
+    /** Adds five outages that version 0.2.0 recorded at a load of about 20 on two cores. */
+    static void addBusyRuns(Path state) throws Exception {
+        unpack("busy-runs.zip", state);
+    }
+
+    private static void unpack(String name, Path state) throws Exception {
+        URI zip = Objects.requireNonNull(RecordedState.class.getResource(name)).toURI();
         try (FileSystem runs = FileSystems.newFileSystem(Path.of(zip))) {
             copy(runs.getPath("/"), state);
         }
@@ -35,7 +43,7 @@ final class RecordedState {
         copy(Path.of(recorded), state);
     }
 
-    private static void copy(Path recorded, Path state) throws IOException {
+    static void copy(Path recorded, Path state) throws IOException {
         try (Stream<Path> files = Files.walk(recorded)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = state.resolve(recorded.relativize(file).toString());

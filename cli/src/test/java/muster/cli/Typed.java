@@ -11,6 +11,7 @@ import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
 import muster.engine.evidence.StateFolder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a command.
@@ -22,12 +23,13 @@ import muster.engine.evidence.StateFolder;
 record Typed(String out, String err, int exit) {
 
     /** Runs a command in this process, without a terminal. */
-    static Typed muster(Path state, Map<String, String> environment, String... arguments) throws Exception {
+    static Typed muster(@Nullable Path state, Map<String, String> environment, String... arguments) throws Exception {
         return muster(state, environment, new ByteArrayOutputStream(), arguments);
     }
 
     /** Runs a command whose standard error another thread can read meanwhile. */
-    static Typed muster(Path state, Map<String, String> environment, ByteArrayOutputStream err, String... arguments)
+    static Typed muster(
+            @Nullable Path state, Map<String, String> environment, ByteArrayOutputStream err, String... arguments)
             throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (PrintStream outStream = new PrintStream(out, true, StandardCharsets.UTF_8);
@@ -35,7 +37,11 @@ record Typed(String out, String err, int exit) {
             Terminal terminal = new Terminal(outStream, errStream, new Style(false), new Style(false), false, false);
             Path home = Path.of("..").toRealPath();
             int exit = Main.run(new CliContext(
-                    new StateFolder(state), home, terminal, onBusyMachine(environment), List.of(arguments)));
+                    state == null ? null : new StateFolder(state),
+                    home,
+                    terminal,
+                    onBusyMachine(environment),
+                    List.of(arguments)));
             return new Typed(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), exit);
         }
     }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import muster.checker.history.HistoryException;
 import muster.checker.history.HistoryFormat;
@@ -28,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record HistorySource(String name, Path path) {
     /** Finds the history for a word: a file, {@code -} for standard input, the folder of a test or a run, or the name of a run. */
-    public static HistorySource of(String word, StateFolder state) {
+    public static HistorySource of(String word, Supplier<StateFolder> state) {
         if (word.equals("-")) {
             return new HistorySource("standard input", Path.of("/dev/stdin"));
         }
         Path path;
         try {
             path = Path.of(word);
-            path = Files.exists(path) ? path : state.find(word).path();
+            path = Files.exists(path) ? path : state.get().find(word).path();
         } catch (UserException | InvalidPathException e) {
             throw UserException.usage(
                     CliError.HISTORY_NOT_FOUND.with(word), "name a file, or a run of: muster runs list");

@@ -33,7 +33,6 @@ import muster.pages.decision.DecisionBasis;
 import muster.pages.decision.DecisionBasis.DecidingRun;
 import muster.pages.decision.DecisionTerms;
 import muster.pages.markup.EditedPage;
-import muster.study.comparison.NeededRun;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,11 +120,11 @@ public final class AdrCommand extends MusterCommand {
         DecisionTerms terms = terms();
         DecisionRuns gathered = new DecisionRuns(context(), drills(named));
         if (repeat > 0) {
-            List<NeededRun> needed = gathered.needed(repeat);
+
             terms.requireChoiceIn(named.orElseGet(
                     () -> context().drills().find(names.getFirst()).drill().decision()));
             RunSeries series = new RunSeries(context(), steadiness);
-            int exit = series.run(needed);
+            int exit = series.run(() -> gathered.needed(repeat));
             if (exit != Exit.OK) {
                 return exit;
             }

@@ -137,7 +137,7 @@ public final class CheckCommand extends MusterCommand {
     }
 
     private void check(String word, @Nullable HistoryFormat format, ModelOptions options, Duration time) {
-        HistorySource source = HistorySource.of(word, state());
+        HistorySource source = HistorySource.of(word, this::state);
         HistoryVerdict verdict;
         try (LiveLine progress = context().liveLine()) {
             long began = System.nanoTime();

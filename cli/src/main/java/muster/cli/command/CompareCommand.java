@@ -42,8 +42,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class CompareCommand extends MusterCommand {
 
-    private static final int TURNS = 2;
-
     /** The stores that can be compared. */
     enum StoreName {
         etcd,
@@ -79,9 +77,8 @@ public final class CompareCommand extends MusterCommand {
         Path folder = out == null ? state().comparisons().resolve("%s-%s".formatted(left.name(), right.name())) : out;
         Files.createDirectories(folder);
         RunSeries series = new RunSeries(context(), steadiness);
-        // A machine is seldom busy all the time, so a run that was skipped or undecided gets a second turn.
-        for (int turn = 0; repeat > 0 && turn < TURNS; turn++) {
-            int exit = series.run(compare().needed(repeat));
+        if (repeat > 0) {
+            int exit = series.run(() -> compare().needed(repeat));
             if (exit != Exit.OK) {
                 return exit;
             }

@@ -12,6 +12,7 @@ import muster.cli.screen.DrillScreen;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
+import muster.study.progress.StudyPattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +50,9 @@ public final class DrillsCommand extends MusterCommand {
                 style -> new DrillScreen(style).list(drills));
         if (drills.isEmpty()) {
             notice("No drill matches. To list all drills: muster drills");
+        }
+        if (filter.teaches(StudyPattern.PARTITIONING)) {
+            notice("To see which keys move when a node fails: muster node ring");
         }
         listing.refused().forEach(refusal -> notice("muster: " + refusal.getMessage()));
         return listing.refused().isEmpty() ? Exit.OK : Exit.USAGE;

@@ -13,11 +13,6 @@ import picocli.CommandLine.Command;
         footer = {
             "",
             "Exit: 0 all holds, 1 broken, 2 undecided, 3 could not start,",
-            "4 faults left open, 64 usage, 70 internal error, 130 interrupted.",
-            "",
-            "  muster run etcd-leader-kill    kill the etcd leader, measure, recover",
-            "  muster lab up                  start three real etcd servers here",
-            "  muster status                  show leader, lag and fault tolerance",
-            "  muster drills                  list the drills"
+            "4 faults left open, 64 usage, 70 internal error, 130 interrupted."
         })
 public record RootCommand(CliContext context) {}

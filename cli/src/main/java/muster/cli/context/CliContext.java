@@ -13,18 +13,23 @@ import muster.engine.evidence.Passwords;
 import muster.engine.evidence.StateFolder;
 import muster.lab.MachineNetwork;
 import muster.sites.SiteContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context in which commands run.
  *
- * @param state the folder with the runs, the ledger and the lab
+ * @param givenState the folder with the runs, the ledger and the lab; null if the environment names none
  * @param home the folder in which Muster is installed
  * @param terminal the output streams
  * @param environment the environment variables
  * @param arguments the command line
  */
 public record CliContext(
-        StateFolder state, Path home, Terminal terminal, Map<String, String> environment, List<String> arguments) {
+        @Nullable StateFolder givenState,
+        Path home,
+        Terminal terminal,
+        Map<String, String> environment,
+        List<String> arguments) {
 
     /** Accepts {@code help COMMAND} and {@code version}, as kubectl and etcdctl do. */
     public CliContext {
@@ -41,15 +46,20 @@ public record CliContext(
         Path home =
                 Path.of(System.getProperty("muster.home", ".")).toAbsolutePath().normalize();
         CliContext context = new CliContext(
-                StateFolder.of(environment),
+                StateFolder.named(environment).orElse(null),
                 home,
                 Terminal.ofProcess(environment, ErrorReporter.json(arguments)),
                 environment,
                 arguments);
-        if (context.sites().insideLab()) {
+        if (context.givenState != null && context.sites().insideLab()) {
             MachineNetwork.useProxy();
         }
         return context;
+    }
+
+    /** Returns the state folder. Only a command that calls this fails without a home. */
+    public StateFolder state() {
+        return givenState == null ? StateFolder.of(environment) : givenState;
     }
 
     /** Returns the drills that come with Muster, and the user's own. Earlier releases had those in {@code drills/scripts}. */
@@ -79,7 +89,7 @@ public record CliContext(
 
     /** Opens the lab and the other sites. */
     public SiteContext sites() {
-        return new SiteContext(state, environment, new ManualStepPrompt(terminal));
+        return new SiteContext(state(), environment, new ManualStepPrompt(terminal));
     }
 
     /** Returns the services of the launcher. */

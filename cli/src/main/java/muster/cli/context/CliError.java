@@ -1,6 +1,7 @@
 package muster.cli.context;
 
 import muster.engine.error.ErrorTemplate;
+import muster.engine.shape.QuantityFormat;
 
 /** The errors of the commands and their flags. Where no code is given, it follows from the name. */
 public enum CliError implements ErrorTemplate {
@@ -91,7 +92,8 @@ public enum CliError implements ErrorTemplate {
     INVALID_ENDPOINT("invalid-address", "{flag}: invalid address {endpoint}; expected http://host:port"),
     SERVER_ADDRESS_MALFORMED("invalid-address", "{flag}: invalid address: {reason}"),
     INVALID_LISTEN_ADDRESS("invalid-address", "--serve-metrics: invalid address {address}; expected host:port"),
-    INVALID_DURATION("{flag}: {value} is not a duration such as 15s or 1m"),
+    INVALID_DURATION("{flag}: {value} is not between 1ms and the limit of "
+            + QuantityFormat.describe(QuantityFormat.DRILL_LIMIT) + "; give a duration such as 15s or 1m"),
     INVALID_OBSERVATION_LENGTH("invalid-duration", "--for: {value} is not a duration between 1s and 30m"),
     INVALID_TIMEOUT("invalid-duration", "--timeout: {value} is not a duration up to 1m"),
     INVALID_HOST_NAME("{flag}: invalid host name in {address}"),

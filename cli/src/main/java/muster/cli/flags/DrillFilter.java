@@ -69,4 +69,9 @@ public final class DrillFilter {
         return String.join("\n", drill.name(), drill.title(), drill.believes(), String.join("\n", drill.teaches()))
                 .toLowerCase(Locale.ROOT);
     }
+
+    /** True if the user asks for this pattern. */
+    public boolean teaches(StudyPattern pattern) {
+        return pattern.id().equalsIgnoreCase(teaches);
+    }
 }

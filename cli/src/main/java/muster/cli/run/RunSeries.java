@@ -3,6 +3,7 @@ package muster.cli.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliContext;
 import muster.cli.flags.MetricsFlags;
@@ -49,11 +50,13 @@ public final class RunSeries {
     }
 
     /**
-     * Makes each run once, in the lab that is up or in a new one. Goes on after a run that is broken, undecided or not steady.
+     * Makes the missing runs, in the lab that is up or in a new one. Goes on after a run that is broken, undecided or not steady. A machine is
+     * seldom busy all the time, so what is still missing then gets a second turn.
      *
      * @return 0, or the exit code of the run that ended the series: it failed, left a fault open or was interrupted
      */
-    public int run(List<NeededRun> needed) throws InterruptedException {
+    public int run(Supplier<List<NeededRun>> missing) throws InterruptedException {
+        List<NeededRun> needed = missing.get();
         if (needed.isEmpty()) {
             return Exit.OK;
         }
@@ -68,7 +71,18 @@ public final class RunSeries {
                         ? LabSpec.of(LabService.NODES).nodes()
                         : null);
         LabSpec spec = runs.stream().anyMatch(Planned::fillsDisk) ? servers.with(DiskLimit.USUAL) : servers;
-        return new LabSession(context, false).with(spec, lab -> runAll(runs, lab));
+        return new LabSession(context, false).with(spec, lab -> {
+            int exit = runAll(runs, lab);
+            return exit == Exit.OK
+                    ? runAll(
+                            missing.get().stream()
+                                    .filter(needed::contains)
+                                    .map(this::plan)
+                                    .filter(run -> !(lackedDiskLimit && run.fillsDisk()))
+                                    .toList(),
+                            lab)
+                    : exit;
+        });
     }
 
     /** Returns how to get the runs that were skipped or undecided. */

@@ -1,24 +1,23 @@
 package muster.cli.screen;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import muster.catalog.DrillTopic;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.drill.RunbookStep;
+import muster.engine.member.StoreKind;
 import muster.engine.plan.Plan;
 import muster.pages.decision.RunOptions;
 import muster.pages.runbook.PageBlocks;
 import muster.pages.runbook.SiteKind;
-import muster.sites.DrillGroup;
 
 /** Shows the list of drills, or one drill. */
 public final class DrillScreen {
 
     private static final int COLUMN = 13;
-
-    /** The width that a name and a title share: a whole line without the indentation and the gap between them. */
-    private static final int TABLE = Paragraph.COLUMNS - 5;
 
     private final Style style;
 
@@ -63,34 +62,41 @@ public final class DrillScreen {
     /** Returns the text to print, with a section for each group and a line for each drill; empty if there are no drills. */
     public String list(List<Drill> drills) {
         StringBuilder screen = new StringBuilder();
-        for (DrillGroup group : DrillGroup.values()) {
+        for (DrillTopic group : DrillTopic.values()) {
             List<Drill> members = drills.stream()
-                    .filter(drill -> DrillGroup.of(drill) == group)
+                    .filter(drill -> DrillTopic.of(drill) == group)
+                    .sorted(Comparator.comparing(DrillScreen::needsCluster).thenComparing(drill -> !first(drill)))
                     .toList();
             if (!members.isEmpty()) {
-                screen.append(style.strong(group.title())).append('\n');
-                table(members).lines().forEach(line -> screen.append(line).append('\n'));
+                screen.append(style.strong(group.question())).append('\n');
+                lines(members).forEach(line -> screen.append(line).append('\n'));
                 screen.append('\n');
             }
         }
         return screen.isEmpty()
                 ? ""
-                : screen.append("Next: muster drills show NAME · muster plan NAME · muster run NAME\n")
+                : screen.append("* try it first   + needs a cluster of yours; the others run in the lab\n")
+                        .append("Next: muster drills show NAME · muster plan NAME · muster run NAME\n")
                         .toString();
     }
 
-    private static TextTable table(List<Drill> drills) {
+    private static List<String> lines(List<Drill> drills) {
         int names =
                 drills.stream().mapToInt(drill -> drill.name().length()).max().orElse(0);
-        TextTable table = new TextTable(false, false);
-        drills.forEach(drill -> table.row(drill.name(), shorten(drill.title(), TABLE - names)));
-        return table;
+        return drills.stream()
+                .map(drill -> Paragraph.labelled(
+                        "  " + drill.name() + (needsCluster(drill) ? " +" : first(drill) ? " *" : ""),
+                        names + 5,
+                        drill.title()))
+                .toList();
     }
 
-    private static String shorten(String title, int columns) {
-        return title.length() <= columns
-                ? title
-                : Paragraph.wrap(title, columns - 2).getFirst() + " …";
+    private static boolean first(Drill drill) {
+        return drill.teaches().contains(DrillTopic.FIRST_STEPS);
+    }
+
+    private static boolean needsCluster(Drill drill) {
+        return drill.needs() != StoreKind.Needs.ANY;
     }
 
     /**

@@ -3,22 +3,12 @@ package muster.sites;
 import muster.engine.drill.Drill;
 import muster.engine.member.StoreKind;
 
-/** The store or cluster that a drill breaks, with the names for the command line. The list of drills has a section for each. */
+/** The store or cluster that a drill breaks, with the names for the command line.  */
 public enum DrillGroup {
-    etcd("etcd"),
-    postgres("PostgreSQL"),
-    k3s("K3s"),
-    nodes("Your own program");
-
-    private final String title;
-
-    DrillGroup(String title) {
-        this.title = title;
-    }
-
-    public String title() {
-        return title;
-    }
+    etcd,
+    postgres,
+    k3s,
+    nodes;
 
     /** Returns the group of a drill: K3s if it needs K3s, and otherwise its store's service. */
     public static DrillGroup of(Drill drill) {

@@ -3,7 +3,9 @@ package muster.engine.drill;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import muster.engine.fault.ChangedSettings;
 import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
 
@@ -70,6 +72,14 @@ public sealed interface Step {
         /** Creates a fault that lasts its whole time. */
         public Inject(Fault fault, Target target, Duration holds, List<Step> steps) {
             this(fault, target, holds, steps, false);
+        }
+
+        /** Returns the level of {@code synchronous_commit} that its fault sets; empty if it sets none. */
+        public Optional<String> synchronousCommit() {
+            return fault instanceof ChangedSettings changed
+                            && !changed.synchronousCommit().isEmpty()
+                    ? Optional.of(changed.synchronousCommit())
+                    : Optional.empty();
         }
 
         /**

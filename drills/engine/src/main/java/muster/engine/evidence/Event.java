@@ -208,11 +208,7 @@ public sealed interface Event {
     @JsonTypeName("act-done")
     record ActionCompleted(String step, Interval command, String evidence) implements Event {}
 
-    /**
-     * The action failed.
-     *
-     * @param why the command's output
-     */
+    /** The action failed; {@code why} is the command's output. */
     @JsonTypeName("act-failed")
     record ActionFailed(String step, String why) implements Event {}
 
@@ -385,9 +381,14 @@ public sealed interface Event {
      * @param elapsed the length of that time
      * @param processor the CPU time of Muster's process, summed over all cores
      * @param memoryBytes the size of the Java heap at the end
+     * @param loadPercent the machine's load average at the end, in percent of its cores; null if it is not known
      */
     @JsonTypeName("own-cost")
-    record OwnCost(Duration elapsed, Duration processor, long memoryBytes) implements Event {}
+    record OwnCost(
+            Duration elapsed,
+            Duration processor,
+            long memoryBytes,
+            @Nullable Long loadPercent) implements Event {}
 
     /**
      * One delay in the scheduling of Muster's own process.

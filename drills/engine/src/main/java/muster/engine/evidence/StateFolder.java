@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import muster.engine.command.Suggestion;
 import muster.engine.error.EngineError;
@@ -17,6 +18,7 @@ import muster.engine.error.UserException;
 import muster.engine.member.StoreKind;
 import muster.engine.storage.Folders;
 import muster.engine.storage.StatePermissions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory where Muster stores its state between commands.
@@ -27,19 +29,21 @@ public record StateFolder(Path path) {
 
     /** Returns the directory that the environment defines: MUSTER_STATE_HOME, else muster in XDG_STATE_HOME, else ~/.local/state/muster. */
     public static StateFolder of(Map<String, String> environment) {
-        String own = environment.getOrDefault("MUSTER_STATE_HOME", "");
-        if (!own.isEmpty()) {
-            return new StateFolder(Path.of(own).toAbsolutePath());
-        }
-        String shared = environment.getOrDefault("XDG_STATE_HOME", "");
-        if (!shared.isEmpty()) {
-            return new StateFolder(Path.of(shared, "muster").toAbsolutePath());
-        }
-        String home = environment.getOrDefault("HOME", "");
-        if (home.isEmpty()) {
-            throw new UserException(EngineError.NO_HOME.with(), "set HOME or MUSTER_STATE_HOME");
-        }
-        return new StateFolder(Path.of(home, ".local", "state", "muster").toAbsolutePath());
+        return named(environment)
+                .orElseThrow(() -> new UserException(EngineError.NO_HOME.with(), "set HOME or MUSTER_STATE_HOME"));
+    }
+
+    /** Like {@link #of}; empty if none of the variables is set. */
+    public static Optional<StateFolder> named(Map<String, String> environment) {
+        return below(environment.get("MUSTER_STATE_HOME"), "")
+                .or(() -> below(environment.get("XDG_STATE_HOME"), "muster"))
+                .or(() -> below(environment.get("HOME"), ".local/state/muster"));
+    }
+
+    private static Optional<StateFolder> below(@Nullable String folder, String rest) {
+        return folder == null || folder.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StateFolder(Path.of(folder, rest).toAbsolutePath()));
     }
 
     /**

@@ -2,7 +2,9 @@ package muster.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
@@ -26,6 +28,9 @@ import muster.engine.member.Terminology;
  * @param details the rest; may be empty
  */
 record Headline(String sentence, String details) {
+    /** Before a plain word, which may get a capital, unlike the name of a member. */
+    private static final Pattern CLAUSE_END = Pattern.compile("[:;] ([a-z])(?=[a-z]* )");
+
     static Headline of(
             Evidence evidence,
             List<Findings.CheckResult> verdicts,
@@ -78,12 +83,21 @@ record Headline(String sentence, String details) {
                         .orElse("Every check holds."));
     }
 
-    /** @param plain the headline if the text begins with a long sentence, as one that quotes a program may */
+    /**
+     * A long first sentence ends at its colon or semicolon.
+     *
+     * @param plain the headline if that is still too long, as a sentence that quotes a program may be
+     */
     private static Headline split(String text, String plain) {
-        String first = Sentences.first(text);
-        return Sentences.beginsWithHeadline(text)
-                ? new Headline(first, text.substring(first.length()).strip())
-                : new Headline(plain, text);
+        String parted =
+                CLAUSE_END.matcher(text).replaceFirst(end -> ". " + end.group(1).toUpperCase(Locale.ROOT));
+        return Stream.of(text, parted)
+                .filter(Sentences::beginsWithHeadline)
+                .findFirst()
+                .map(fit -> new Headline(
+                        Sentences.first(fit),
+                        fit.substring(Sentences.first(fit).length()).strip()))
+                .orElse(new Headline(plain, text));
     }
 
     private static Optional<String> missedFault(Evidence evidence) {

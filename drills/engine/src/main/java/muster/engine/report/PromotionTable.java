@@ -12,7 +12,6 @@ import muster.engine.drill.Step;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
 import muster.engine.evidence.JournalEntry;
-import muster.engine.fault.ChangedSettings;
 import muster.engine.history.OperationList;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +46,8 @@ final class PromotionTable {
         long last = 0;
         long broken = 0;
         for (JournalEntry entry : evidence.journal()) {
-            if (entry.event() instanceof Event.StepStarted step
-                    && step.name().equals("inject")
-                    && injects.hasNext()
-                    && injects.next().fault() instanceof ChangedSettings changed
-                    && !changed.synchronousCommit().isEmpty()) {
-                synchronousCommit = changed.synchronousCommit();
+            if (entry.event() instanceof Event.StepStarted step && step.name().equals("inject") && injects.hasNext()) {
+                injects.next().synchronousCommit().ifPresent(level -> synchronousCommit = level);
             }
             if (entry.event() instanceof Event.FaultVerified verified
                     && fault(verified.injection()).equals(SETTINGS)) {

@@ -8,17 +8,22 @@ import muster.engine.evidence.Evidence;
  * The load under which a run was measured. Figures of different loads do not compare.
  *
  * @param callsPerSecond the rate of all clients together
- * @param busyMachine true if Muster's machine was so busy that it delayed Muster itself, and so lengthened every time of the run
+ * @param busyMachine true if Muster's machine was so busy that it lengthened every time of the run
  */
 public record RunLoad(int callsPerSecond, boolean busyMachine) {
     /** On a calm machine, 99% of the delays of Muster's own threads are far shorter. */
     private static final long BUSY_STALL_NANOS = 10_000_000;
 
-    /** A closed loop keeps the machine busy by itself, so only its failed calls tell. */
+    /** A lab and its clients alone stay below this. */
+    private static final long BUSY_LOAD_PERCENT = 300;
+
+    /** A closed loop delays Muster by itself, so there the delays tell nothing. */
     static RunLoad of(LoadSettings load, Evidence evidence) {
         boolean delayed = evidence.events(Event.PausesMeasured.class).stream()
                 .anyMatch(pauses -> pauses.p99Nanos() > BUSY_STALL_NANOS);
         boolean failed = evidence.events(Event.StepEnded.class).stream().anyMatch(step -> step.busyMachine() != null);
-        return new RunLoad(load.ratePerSecond(), failed || (delayed && !load.closedLoop()));
+        boolean loaded = evidence.events(Event.OwnCost.class).stream()
+                .anyMatch(cost -> cost.loadPercent() != null && cost.loadPercent() > BUSY_LOAD_PERCENT);
+        return new RunLoad(load.ratePerSecond(), failed || loaded || (delayed && !load.closedLoop()));
     }
 }

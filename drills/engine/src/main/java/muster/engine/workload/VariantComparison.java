@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import muster.checker.verdict.VerdictKind;
 import muster.engine.check.Quantities;
 import muster.engine.check.Sentences;
 import muster.engine.evidence.Evidence;
@@ -94,7 +95,7 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
                         leading.title(),
                         leading.counted(),
                         cure.title(),
-                        cure.undecided() == null ? "none" : "undecided",
+                        cure.undecided() == null ? "none" : VerdictKind.UNDECIDED,
                         apart);
         return Stream.of(whole, counted)
                 .filter(Sentences::beginsWithHeadline)

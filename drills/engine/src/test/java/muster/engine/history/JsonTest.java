@@ -50,7 +50,7 @@ class JsonTest {
                 new Event.RedundancyReached(new Interval(6, 7), "3 of 3"),
                 new Event.RedundancyMissed("m2"),
                 new Event.PausesMeasured(10, 3, List.of(new Event.Pause(5, 7))),
-                new Event.OwnCost(Duration.ofSeconds(27), Duration.ofMillis(3_100), 180_000_000),
+                new Event.OwnCost(Duration.ofSeconds(27), Duration.ofMillis(3_100), 180_000_000, null),
                 new Event.LoadShed(3),
                 new Event.ReadBack(12, "by id"),
                 new Event.Salvaged(

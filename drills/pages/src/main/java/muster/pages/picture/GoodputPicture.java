@@ -49,7 +49,7 @@ public record GoodputPicture(List<VariantResult> results, long faultNanos) {
                 "id",
                 id + "-desc");
         svg.rectangle(axis.x(0), 0, axis.x(faultNanos) - axis.x(0), bottom, "class", "fault");
-        axis.ticks().forEach(tick -> svg.text(axis.x(tick.atNanos()), bottom + 16, "muted middle", tick.label()));
+        axis.ticks().forEach(tick -> axis.label(svg, tick, bottom + 16));
         double base = 0;
         for (VariantResult result : results) {
             svg.text(

@@ -47,7 +47,7 @@ public record InstancePicture(List<InstanceCall> calls) {
         for (TimeAxis.Tick tick : axis.ticks()) {
             String x = Svg.number(axis.x(tick.atNanos()));
             svg.leaf("line", "x1", x, "x2", x, "y1", "0", "y2", Svg.number(bottom), "class", "rule");
-            svg.text(axis.x(tick.atNanos()), bottom + 16, "muted middle", tick.label());
+            axis.label(svg, tick, bottom + 16);
         }
         double y = 0;
         for (InstanceCall call : calls) {

@@ -183,8 +183,10 @@ public record Picture(Report report, String title, long fromNanos, long toNanos)
             svg.text(x + 6, 12, "fault-label", text);
         } else if (text.length() * 7 + 6 < room) {
             svg.text(x + width + 6, 12, "fault-beside", text);
-        } else {
+        } else if (text.length() * 7 + 6 < x) {
             svg.text(x - 6, 12, "fault-beside end", text);
+        } else {
+            svg.text(x + 6, 12, "fault-label", "faults");
         }
     }
 

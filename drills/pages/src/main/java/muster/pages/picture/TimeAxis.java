@@ -17,6 +17,8 @@ record TimeAxis(long fromNanos, long toNanos, long zeroNanos, double left, doubl
 
     private static final long[] STEPS = {1, 2, 5};
     private static final double TICK_PIXELS = 70;
+    private static final double HALF_LETTER = 3.6;
+    private static final double LEAST_MARGIN = 10;
 
     /** A label below the axis. */
     record Tick(long atNanos, String label) {}
@@ -45,6 +47,12 @@ record TimeAxis(long fromNanos, long toNanos, long zeroNanos, double left, doubl
             ticks.add(new Tick(at + zeroNanos, label(at)));
         }
         return ticks;
+    }
+
+    /** Writes the label of a tick below it; near an end of the axis, as close as the picture's edge allows. */
+    void label(Svg svg, Tick tick, double y) {
+        double half = tick.label().length() * HALF_LETTER;
+        svg.text(Math.clamp(x(tick.atNanos()), half, right + LEAST_MARGIN - half), y, "muted middle", tick.label());
     }
 
     /** Returns the shortest round duration (1, 2 or 5 times a power of ten) that is at least {@code leastNanos}. */

@@ -8,8 +8,12 @@ import muster.engine.report.Findings;
  *
  * @param description the description for people
  * @param verdict the verdict that gives it its color and its symbol
+ * @param despite what makes "all holds" true beside the headline, to follow it; may be empty
  */
-public record RunOutcome(String description, VerdictKind verdict) {
+public record RunOutcome(String description, VerdictKind verdict, String despite) {
+    private RunOutcome(String description, VerdictKind verdict) {
+        this(description, verdict, "");
+    }
 
     /** Returns the outcome for the run's exit code. */
     public static RunOutcome of(Findings findings) {
@@ -17,7 +21,7 @@ public record RunOutcome(String description, VerdictKind verdict) {
             case 0 ->
                 findings.verdicts().isEmpty()
                         ? new RunOutcome("no checks", VerdictKind.UNDECIDED)
-                        : new RunOutcome("all holds" + despite(findings), VerdictKind.HOLDS);
+                        : new RunOutcome("all holds", VerdictKind.HOLDS, despite(findings));
             case 1 -> new RunOutcome("a check is broken", VerdictKind.BROKEN);
             case 2 -> new RunOutcome("a check is undecided", VerdictKind.UNDECIDED);
             case 3 -> new RunOutcome("the run could not continue", VerdictKind.UNDECIDED);

@@ -20,7 +20,8 @@ public record CostMeter(RunClock clock, long beganNanos, Duration before) {
         return new Event.OwnCost(
                 Duration.ofNanos(clock.getAsLong() - beganNanos),
                 processorTime().minus(before),
-                Runtime.getRuntime().totalMemory());
+                Runtime.getRuntime().totalMemory(),
+                MachineLoad.measure(Duration.ZERO).percent());
     }
 
     private static Duration processorTime() {

@@ -3,6 +3,7 @@ package muster.engine.run.monitor;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How busy the machine is on which Muster runs.
@@ -37,5 +38,10 @@ public record MachineLoad(double average, int cores, Duration pause) {
                 ? paused
                 : String.format(
                         Locale.ROOT, "load %.1f on %d %s; %s", average, cores, cores == 1 ? "core" : "cores", paused);
+    }
+
+    /** Returns the load average in percent of the cores; null if the system does not tell it. */
+    public @Nullable Long percent() {
+        return average < 0 ? null : (Long) Math.round(100 * average / cores);
     }
 }
