@@ -86,6 +86,11 @@
       </dependency>
       <dependency>
         <groupId>muster</groupId>
+        <artifactId>muster-applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>muster</groupId>
         <artifactId>muster-etcd</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>muster</groupId>
+      <artifactId>muster-applications</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>muster</groupId>
       <artifactId>muster-etcd</artifactId>
     </dependency>
     <dependency>

@@ -22,6 +22,7 @@
     <module>etcd</module>
     <module>postgres</module>
     <module>kubernetes</module>
+    <module>applications</module>
     <module>lab</module>
     <module>backups</module>
     <module>nodes</module>

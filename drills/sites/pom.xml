@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>muster</groupId>
+      <artifactId>muster-applications</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>muster</groupId>
       <artifactId>muster-etcd</artifactId>
     </dependency>
     <dependency>

@@ -23,11 +23,13 @@ unset MUSTER_INSIDE_LAB
 muster() { run "$muster" "$@"; }
 succeeds() { muster "$@" && ended 0; }
 
-# kind_of DRILL: prints what the drill needs, as Muster reads it: lab, nodes, k3s, patroni or cloudnative-pg.
+# kind_of DRILL: prints what the drill needs, as Muster reads it: lab, nodes, k3s, applications, patroni or cloudnative-pg.
 kind_of() {
     case $("$muster" drills show "$1" -o json | tr -d ' \n') in
         *'"cloudnative-pg"'*'"needs":"manager"'*) echo cloudnative-pg ;;
         *'"needs":"manager"'*) echo patroni ;;
+        # ApplicationsOnClusterTest runs these, with applications to hit.
+        *'"teaches":["applications"'*) echo applications ;;
         *'"needs":"k3s'*) echo k3s ;;
         *'"store":"nodes"'* | *'"store":"raft-nodes"'*) echo nodes ;;
         *) echo lab ;;

@@ -16,6 +16,7 @@ import muster.cli.command.ExportCommand;
 import muster.cli.command.HaltCommand;
 import muster.cli.command.HealCommand;
 import muster.cli.command.HistoryCommand;
+import muster.cli.command.ImpactCommand;
 import muster.cli.command.InstallCommand;
 import muster.cli.command.LabCommand;
 import muster.cli.command.LogCommand;
@@ -186,6 +187,7 @@ public final class Commands {
                 new Subcommand(Group.DRILLS, "observe", ObserveCommand.class),
                 new Subcommand(Group.DRILLS, "drills", DrillsCommand.class),
                 new Subcommand(Group.DRILLS, "status", StatusCommand.class),
+                new Subcommand(Group.DRILLS, "impact", ImpactCommand.class),
                 new Subcommand(Group.RESULTS, "runs", RunsCommand.class),
                 new Subcommand(Group.RESULTS, "report", ReportCommand.class),
                 new Subcommand(Group.RESULTS, "timeline", TimelineCommand.class),

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import muster.applications.error.ApplicationError;
 import muster.backups.BackupError;
 import muster.catalog.error.CatalogError;
 import muster.cli.context.CliError;
@@ -52,6 +53,7 @@ class ErrorMessagesTest {
                 EtcdError.class,
                 KubernetesError.class,
                 LabError.class,
+                ApplicationError.class,
                 NodeError.class,
                 BackupError.class,
                 PageError.class,

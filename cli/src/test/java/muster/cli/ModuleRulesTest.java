@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ModuleRulesTest {
 
     private static final List<String> MODULES =
-            List.of("catalog", "etcd", "postgres", "kubernetes", "lab", "nodes", "pages", "telemetry");
+            List.of("catalog", "etcd", "postgres", "kubernetes", "applications", "lab", "nodes", "pages", "telemetry");
 
     /** The only modules that may use each library. Two parse YAML, because they report the line of an error in an operator's file. */
     private static final Map<String, List<String>> WALLED_OFF = Map.of(
@@ -55,6 +55,7 @@ class ModuleRulesTest {
         for (String module : List.of(
                 "checker",
                 "engine",
+                "applications",
                 "workloads",
                 "catalog",
                 "etcd",

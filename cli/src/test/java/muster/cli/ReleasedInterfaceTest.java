@@ -48,6 +48,7 @@ class ReleasedInterfaceTest {
             Map.entry("engine.drill.Drill", List.of("drills show")),
             Map.entry("study.exam.ExamRecord", List.of("exam")),
             Map.entry("cli.command.ExportCommand$Export", List.of("export")),
+            Map.entry("engine.application.ImpactReport", List.of("impact")),
             Map.entry("study.history.RunHistory", List.of("history")),
             Map.entry("cli.command.InstallCommand$Installation", List.of("install")),
             Map.entry("lab.LabStatus", List.of("lab status", "lab", "lab up")),
@@ -68,7 +69,8 @@ class ReleasedInterfaceTest {
             Map.entry("cli.command.RunsCommand$Summary", List.of("runs list", "runs")),
             Map.entry("sites.registry.SiteEntry", List.of("site list", "site")),
             Map.entry(
-                    "cli.command.SiteCommand$SiteDetails", List.of("site show", "site add", "site allow", "site deny")),
+                    "cli.command.SiteCommand$SiteDetails",
+                    List.of("site show", "site add", "site allow", "site deny", "site probe")),
             Map.entry("sites.status.StatusDocument", List.of("status")),
             Map.entry("telemetry.timeline.EventTimeline", List.of("timeline")));
 

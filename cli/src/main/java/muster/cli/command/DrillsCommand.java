@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import muster.catalog.DrillFolder;
+import muster.catalog.DrillReader;
 import muster.catalog.SourcedDrill;
 import muster.cli.context.CliError;
 import muster.cli.flags.DrillFilter;
@@ -111,7 +112,7 @@ public final class DrillsCommand extends MusterCommand {
 
         @Override
         public Integer call() {
-            SourcedDrill sourced = context().drills().find(name);
+            SourcedDrill sourced = DrillReader.withoutSecrets(context().drills().find(name));
             format.print(
                     terminal(), sourced.drill(), style -> new DrillScreen(style).show(sourced.drill(), sourced.text()));
             return Exit.OK;

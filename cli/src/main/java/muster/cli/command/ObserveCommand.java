@@ -10,6 +10,7 @@ import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
+import muster.cli.flags.ProbeFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
@@ -18,6 +19,8 @@ import muster.engine.drill.Drill;
 import muster.engine.drill.Observation;
 import muster.engine.error.UserException;
 import muster.lab.LabSite;
+import muster.sites.OpenCluster;
+import muster.sites.applications.ProbedDrill;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +63,9 @@ public final class ObserveCommand extends MusterCommand {
     private @Nullable String site;
 
     @Mixin
+    private ProbeFlags probes = new ProbeFlags();
+
+    @Mixin
     private PodFlags pods = new PodFlags();
 
     @Option(
@@ -94,11 +100,14 @@ public final class ObserveCommand extends MusterCommand {
         String text = Observation.text(watched, Optional.empty());
         if (site != null) {
             lab.refuseWith("--site", context().typed());
-            return new SiteSession(context(), site, pods.set())
-                    .inside(drill, cluster -> drillRunner.record(drill, text, cluster));
+        } else {
+            pods.refuseWithoutSite(context().typed());
         }
-        pods.refuseWithoutSite(context().typed());
-        return new LabSession(context(), keep)
-                .forDrill(drill, lab, cluster -> drillRunner.record(drill, text, cluster));
+        try (ProbedDrill probed = probes.prepare(context(), drill, site, null)) {
+            LabSession.SessionAction<OpenCluster> run = cluster -> drillRunner.record(drill, text, probed.on(cluster));
+            return site == null
+                    ? new LabSession(context(), keep).forDrill(drill, lab, run)
+                    : new SiteSession(context(), site, pods.set()).inside(drill, run);
+        }
     }
 }

@@ -3,13 +3,13 @@ package muster.cli.command;
 import java.time.Duration;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
+import muster.cli.flags.ProbeFlags;
 import muster.cli.flags.SiteFlags;
 import muster.cli.screen.PlanScreen;
 import muster.engine.drill.Drill;
 import muster.engine.error.Exit;
 import muster.engine.member.LeadershipView;
 import muster.engine.plan.Plan;
-import muster.engine.plan.Planner;
 import muster.engine.run.monitor.StatusProbe;
 import muster.kubernetes.site.FaultPolicy;
 import muster.sites.HostCluster;
@@ -17,8 +17,11 @@ import muster.sites.OpenCluster;
 import muster.sites.RegisteredSite;
 import muster.sites.SiteCluster;
 import muster.sites.SiteDrills;
+import muster.sites.applications.ProbedDrill;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code muster plan DRILL}. */
@@ -42,6 +45,15 @@ public final class PlanCommand extends MusterCommand {
     private SiteFlags site = new SiteFlags();
 
     @Mixin
+    private ProbeFlags probes = new ProbeFlags();
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            description = "Node that a drill on applications hits (default: that of the first probe's application).")
+    private @Nullable String node;
+
+    @Mixin
     private PodFlags pods = new PodFlags();
 
     @Mixin
@@ -59,11 +71,13 @@ public final class PlanCommand extends MusterCommand {
         } else {
             SiteDrills.requireServers("plan", script);
         }
-        try (OpenCluster cluster =
-                site.given() ? named().open(script, FaultPolicy.inspecting()) : sites().drillCluster(script.store())) {
+        try (ProbedDrill probed = probes.prepareOn(context(), script, site, node);
+                OpenCluster cluster = site.given()
+                        ? named().open(probed.drill(), FaultPolicy.inspecting())
+                        : sites().drillCluster(script.store())) {
             LeadershipView view =
                     StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
-            Plan plan = new Planner(cluster.site()).plan(script, view, cluster.store());
+            Plan plan = probed.on(cluster).plan(probed.drill(), view);
             format.print(terminal(), plan, style -> new PlanScreen(style).showCommands(plan));
             return Exit.OK;
         }

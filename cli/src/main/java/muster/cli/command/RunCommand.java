@@ -9,6 +9,7 @@ import muster.cli.flags.LabFlags;
 import muster.cli.flags.MetricsFlags;
 import muster.cli.flags.OutputFlags;
 import muster.cli.flags.PodFlags;
+import muster.cli.flags.ProbeFlags;
 import muster.cli.flags.ProgramFlags;
 import muster.cli.flags.SteadinessFlags;
 import muster.cli.run.BlastRadiusConfirmation;
@@ -17,7 +18,9 @@ import muster.cli.run.LabSession;
 import muster.cli.run.SiteSession;
 import muster.engine.cluster.StoreDriver;
 import muster.engine.error.UserException;
+import muster.sites.OpenCluster;
 import muster.sites.SiteDrills;
+import muster.sites.applications.ProbedDrill;
 import muster.sites.recovery.Preflight;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "  muster run etcd-leader-kill --timers k3s --keep",
             "  muster run etcd-leader-kill --site prod",
             "  muster run postgres-failover --site prod",
+            "  muster run k3s-node-outage --site prod --probe wiki=https://wiki.home/",
             "  muster run node-election --program ./raft --nodes 3",
             "  muster run ./my-drill.yaml -o json"
         })
@@ -62,7 +66,7 @@ public final class RunCommand extends MusterCommand {
     @Option(
             names = "--confirm",
             paramLabel = "SITE",
-            description = "Name of the site; confirms a drill that exceeds its fault tolerance.")
+            description = "Name of the site; confirms a drill that exceeds its fault tolerance or deletes pods.")
     private @Nullable String confirm;
 
     @Option(
@@ -79,6 +83,15 @@ public final class RunCommand extends MusterCommand {
 
     @Mixin
     private SteadinessFlags steadiness = new SteadinessFlags();
+
+    @Mixin
+    private ProbeFlags probes = new ProbeFlags();
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            description = "Node that a drill on applications hits (default: that of the first probe's application).")
+    private @Nullable String node;
 
     @Mixin
     private PodFlags pods = new PodFlags();
@@ -102,18 +115,19 @@ public final class RunCommand extends MusterCommand {
         if (site != null) {
             SiteDrills.requireServers("run", sourced.drill());
             lab.refuseWith("--site", context().typed());
-            return new SiteSession(context(), site, pods.set())
-                    .inside(sourced.drill(), cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
+        } else {
+            pods.refuseWithoutSite(context().typed());
+            SiteDrills.requireLab("run", sourced.drill());
+            Preflight.require(sites());
         }
-        pods.refuseWithoutSite(context().typed());
-        SiteDrills.requireLab("run", sourced.drill());
-        Preflight.require(sites());
-        return new LabSession(context(), keep)
-                .forDrill(
-                        sourced.drill(),
-                        lab,
-                        chosen,
-                        cluster -> drillRunner.record(sourced.drill(), sourced.text(), cluster));
+        String text = DrillReader.withoutSecrets(sourced).text();
+        try (ProbedDrill probed = probes.prepare(context(), sourced.drill(), site, node)) {
+            LabSession.SessionAction<OpenCluster> run =
+                    cluster -> drillRunner.record(probed.drill(), text, probed.on(cluster));
+            return site == null
+                    ? new LabSession(context(), keep).forDrill(probed.drill(), lab, chosen, run)
+                    : new SiteSession(context(), site, pods.set()).inside(probed.drill(), run);
+        }
     }
 
     private SourcedDrill held(SourcedDrill sourced) {

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             SiteCommand.Listing.class,
             SiteCommand.Show.class,
             SiteShellCommand.class,
+            SiteProbeCommand.class,
             SiteCommand.Allow.class,
             SiteCommand.Deny.class,
             SiteCommand.Remove.class
@@ -299,7 +300,7 @@ public final class SiteCommand extends MusterCommand {
         return Exit.OK;
     }
 
-    private static int show(CliContext context, SiteEntry site, OutputFlags format) {
+    static int show(CliContext context, SiteEntry site, OutputFlags format) {
         Terminal terminal = context.terminal();
         SiteDetails details = new SiteDetails(site, context.sites().registry().nodes(site.name()));
         format.print(terminal, details, style -> new SiteListScreen(style).show(site, details.nodes()));

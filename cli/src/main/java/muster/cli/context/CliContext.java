@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import muster.catalog.DrillFolder;
 import muster.cli.screen.LiveLine;
 import muster.cli.screen.Paragraph;
+import muster.engine.application.ProbeSecrets;
 import muster.engine.evidence.Passwords;
 import muster.engine.evidence.StateFolder;
 import muster.lab.MachineNetwork;
@@ -104,7 +105,7 @@ public record CliContext(
 
     /** Returns the command line without passwords, so that it can be saved. */
     public String command() {
-        return Passwords.hide("muster " + String.join(" ", arguments));
+        return Passwords.hide("muster " + String.join(" ", ProbeSecrets.hideInArguments(arguments)));
     }
 
     /** Returns the command line, of which an error can suggest a corrected copy. */

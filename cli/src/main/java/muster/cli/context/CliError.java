@@ -94,6 +94,8 @@ public enum CliError implements ErrorTemplate {
     INVALID_LISTEN_ADDRESS("invalid-address", "--serve-metrics: invalid address {address}; expected host:port"),
     INVALID_DURATION("{flag}: {value} is not between 1ms and the limit of "
             + QuantityFormat.describe(QuantityFormat.DRILL_LIMIT) + "; give a duration such as 15s or 1m"),
+    INVALID_APPLICATION("--application must be NAMESPACE/NAME, not {value}"),
+
     INVALID_OBSERVATION_LENGTH("invalid-duration", "--for: {value} is not a duration between 1s and 30m"),
     INVALID_TIMEOUT("invalid-duration", "--timeout: {value} is not a duration up to 1m"),
     INVALID_HOST_NAME("{flag}: invalid host name in {address}"),
@@ -138,6 +140,13 @@ public enum CliError implements ErrorTemplate {
             "password-in-address", "{flag}: an address must not contain a password, because other users can see it"),
     PASSWORD_IN_ENDPOINT("password-in-address", "{flag}: an etcd address must not contain a user or password"),
     PODS_NEED_K3S("--statefulset needs a K3s cluster; {site} consists of plain hosts"),
+    DELETIONS_NOT_CONFIRMED(
+            "blast-radius-not-confirmed",
+            "{drill} deletes pods on {site}, which cannot be undone. To confirm, type the site's name{typed}."),
+    PROBE_DETAILS_NEED_ONE("--contains, --status, --header and --ca describe exactly one probe"),
+    PROBE_WITH_SECRET("the probe {probe} may hold a secret, which a site does not store: {shown}"),
+    TARGET_IS_FIXED("{option} chooses the target of a drill on applications, and {drill} is none"),
+    UNKNOWN_PROBE("{site} keeps no probe {probe}"),
     POWER_CYCLE_NEEDS_TERMINAL("{drill} asks you to power a node off and on, which needs an interactive terminal"),
     PROGRAM_NOT_STARTED("cannot run {program}: {reason}"),
     RECONCILIATION_INCOMPLETE("the reconciliation of {loser} is incomplete: {reason}"),

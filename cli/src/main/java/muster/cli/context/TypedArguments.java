@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import muster.engine.application.ProbeSecrets;
 import muster.engine.command.ForeignText;
 import muster.engine.command.ShellCommand;
 import muster.engine.command.Suggestion;
@@ -79,7 +80,7 @@ public record TypedArguments(List<String> words) {
     }
 
     private String shown(int index) {
-        String word = words.get(index);
+        String word = ProbeSecrets.hideInArguments(words).get(index);
         if (word.startsWith("--user=") || (index > 0 && words.get(index - 1).equals("--user"))) {
             word = word.replaceFirst("(?s):.*", "");
         }

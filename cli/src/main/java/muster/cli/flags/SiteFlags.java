@@ -73,7 +73,8 @@ public final class SiteFlags {
     }
 
     /** Returns the selected site; null if there is none. */
-    private @Nullable String site(CliContext cli) {
+    @Nullable
+    String site(CliContext cli) {
         if (sites.size() > 1) {
             throw UserException.usage(
                     CliError.ONE_SITE_ONLY.with(),

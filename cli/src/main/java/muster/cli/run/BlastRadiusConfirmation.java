@@ -8,7 +8,7 @@ import muster.engine.error.UserException;
 import muster.engine.plan.Plan;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for the site's name before a drill that exceeds the cluster's fault tolerance. */
+/** Asks for the site's name before a drill that exceeds the cluster's fault tolerance, or deletes pods. */
 public final class BlastRadiusConfirmation {
 
     private final CliContext context;
@@ -25,16 +25,22 @@ public final class BlastRadiusConfirmation {
 
     /** @throws UserException if the plan needs a confirmation and the typed name is missing or wrong */
     void require(Plan plan) {
-        if (!plan.exceeds()) {
+        if (!plan.exceeds()
+                && (plan.applications() == null
+                        || plan.applications().irreversible().isEmpty())) {
             return;
         }
         String typed =
                 given == null ? new TerminalPrompt(context).ask("Type %s to continue: ".formatted(plan.site())) : given;
         if (!plan.site().equals(typed)) {
+            String got = typed == null ? "" : " (got \"%s\")".formatted(typed);
             throw UserException.usage(
-                    CliError.BLAST_RADIUS_NOT_CONFIRMED.with(
-                            plan.drill(), plan.site(), typed == null ? "" : " (got \"%s\")".formatted(typed)),
-                    Suggestion.of("muster run %s --confirm %s", plan.drill(), plan.site()));
+                    plan.exceeds()
+                            ? CliError.BLAST_RADIUS_NOT_CONFIRMED.with(plan.drill(), plan.site(), got)
+                            : CliError.DELETIONS_NOT_CONFIRMED.with(plan.drill(), plan.site(), got),
+                    context.arguments().contains("run")
+                            ? context.typed().with("--confirm", plan.site()).suggestion()
+                            : Suggestion.of("muster run %s --confirm %s", plan.drill(), plan.site()));
         }
     }
 }

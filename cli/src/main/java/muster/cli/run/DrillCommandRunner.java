@@ -22,6 +22,7 @@ import muster.cli.screen.PlanScreen;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.SteadyLimits;
+import muster.engine.error.EngineError;
 import muster.engine.error.Exit;
 import muster.engine.error.UserException;
 import muster.engine.evidence.Evidence;
@@ -30,7 +31,6 @@ import muster.engine.evidence.RunFolder;
 import muster.engine.json.Json;
 import muster.engine.member.LeadershipView;
 import muster.engine.plan.Plan;
-import muster.engine.plan.Planner;
 import muster.engine.report.Findings;
 import muster.engine.report.Report;
 import muster.engine.run.CalmWait;
@@ -106,7 +106,7 @@ public final class DrillCommandRunner {
         Terminal terminal = context.terminal();
         LeadershipView view =
                 StatusProbe.pollAll(cluster.store(), cluster.site().members(), System.nanoTime(), DEADLINE);
-        Plan plan = new Planner(cluster.site()).plan(drill, view, cluster.store());
+        Plan plan = cluster.plan(drill, view);
         terminal.err().print(new PlanScreen(terminal.errStyle()).show(plan));
         terminal.err().println();
         confirmation.require(plan);
@@ -116,6 +116,11 @@ public final class DrillCommandRunner {
         try {
             folder = run(allowsUnsteady ? request : request.requiringSteady(CalmWait.USUAL), cluster, subscriber);
         } catch (UserException e) {
+            if (e.error().template() == EngineError.PROBE_NOT_STEADY) {
+                throw e.withRemedy(Suggestion.of(
+                        "correct the probe, or: %s",
+                        context.typed().withSwitch(SteadinessFlags.ALLOW).suggestion()));
+            }
             throw e.exit() == Exit.UNDECIDED ? e.withRemedy(whenUnsteady(request, cluster)) : e;
         }
         keepServerLogs(cluster, began, folder);

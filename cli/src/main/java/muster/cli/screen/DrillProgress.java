@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.JournalEntry;
 import muster.engine.member.StatusSample;
@@ -96,6 +97,12 @@ public final class DrillProgress implements Consumer<JournalEntry> {
             case Event.SecondaryRemoved removed -> removed(new Event.WorkloadRemoved(removed.keys(), removed.left()));
             case Event.ClusterStateChanged seen ->
                 done("seen", null, "%s: %s, was %s".formatted(seen.what(), seen.now(), seen.before()));
+            case Event.OfApplications(ApplicationEvent detail) ->
+                detail.lines()
+                        .forEach(
+                                detail.problem()
+                                        ? text -> printProblem(detail.label(), text)
+                                        : text -> done(detail.label(), null, text));
             case Event.Interrupted signal ->
                 printProblem("interrupted", "by %s; all open faults were reverted".formatted(signal.signal()));
             case Event.RunFailed failed -> printProblem("failed", failed.why());

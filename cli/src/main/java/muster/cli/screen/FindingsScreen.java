@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.check.OutageAccount;
 import muster.engine.report.Findings;
+import muster.engine.report.ProbeResult;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantComparison;
 
@@ -39,6 +40,7 @@ public final class FindingsScreen {
         } else {
             screen.append(new VariantScreen(style).show(variants));
         }
+        findings.probes().forEach(probe -> add(screen, "probe", describe(probe)));
         findings.doubts().forEach(each -> add(screen, "doubt", each));
         screen.append('\n');
         findings.verdicts().forEach(checked -> screen.append(verdict(checked)));
@@ -117,6 +119,14 @@ public final class FindingsScreen {
             }
         }
         return screen.toString();
+    }
+
+    private static String describe(ProbeResult probe) {
+        return "%s: %s".formatted(probe.name(), probe.summary())
+                + (probe.failed() == 0 ? "" : "; %s failed: %s".formatted(probe.failedCalls(), probe.failure()))
+                + (probe.predicted() == null
+                        ? ""
+                        : "; predicted %s: %s".formatted(probe.predicted().describe(), probe.asPredicted()));
     }
 
     private static void phases(StringBuilder screen, Findings findings) {

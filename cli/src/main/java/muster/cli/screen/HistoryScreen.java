@@ -117,6 +117,10 @@ public final class HistoryScreen {
             paragraph(
                     screen, "  outage", "%s: %s.".formatted(name, drill.newest().division()));
         }
+        drill.newest()
+                .probes()
+                .forEach(probe ->
+                        paragraph(screen, "  probe", "%s in %s: %s".formatted(probe.name(), name, probe.summary())));
         long discarded = discarded(drill.newest());
         if (discarded > 0) {
             paragraph(

@@ -1,6 +1,8 @@
 package muster.cli.screen;
 
 import java.util.stream.Collectors;
+import muster.engine.application.PlannedImpact;
+import muster.engine.application.ProbePrediction;
 import muster.engine.member.Prediction;
 import muster.engine.plan.Plan;
 
@@ -27,6 +29,26 @@ public final class PlanScreen {
         Plan.PlannedProgram program = plan.program();
         if (program != null) {
             program.provokes().stream().distinct().forEach(fault -> add(screen, "provokes", fault));
+        }
+        PlannedImpact impact = plan.applications();
+        if (impact != null) {
+            impact.affected()
+                    .forEach(each -> add(
+                            screen, "affects", "%s: %s (%s)".formatted(each.name(), each.describe(), each.reason())));
+            impact.probes()
+                    .forEach(probe -> add(
+                            screen,
+                            "probe",
+                            impact.predictions().stream()
+                                    .filter(each -> each.probe().equals(probe.name()))
+                                    .map(ProbePrediction::describe)
+                                    .findFirst()
+                                    .orElse(probe.toString())));
+            impact.notes().forEach(note -> add(screen, "note", note));
+            impact.irreversible().forEach(pod -> add(screen, "deletes", pod));
+            if (!impact.irreversible().isEmpty()) {
+                add(screen, "", "That cannot be undone, and needs --confirm %s.".formatted(plan.site()));
+            }
         }
         return screen.toString();
     }

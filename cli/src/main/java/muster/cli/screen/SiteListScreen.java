@@ -51,6 +51,9 @@ public final class SiteListScreen {
                 site.allowance() == null
                         ? "no faults allowed (muster site allow %s)".formatted(site.name())
                         : Objects.requireNonNull(site.allowance()).describe());
+        site.keptProbes()
+                .forEach(probe -> line(
+                        screen, "probe", probe + (probe.application() == null ? "" : " for " + probe.application())));
         if (hosts != null) {
             screen.append('\n');
             hosts(hosts).forEach(row -> screen.append(row).append('\n'));

@@ -4,13 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import muster.catalog.error.CatalogError;
+import muster.engine.application.ProbeSecrets;
+import muster.engine.application.ProbeSettings;
 import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
@@ -108,6 +113,33 @@ public final class DrillReader {
                 .orElseThrow(() -> UserException.usage(
                         CatalogError.HOLD_NOT_REPLACED.with(sourced.path()),
                         Suggestion.of("muster drills show %s", sourced.path())));
+    }
+
+    /**
+     * Returns a drill whose probes have no secrets, for files and pages.
+     *
+     * @throws UserException if a secret is not in the text as it was read
+     */
+    public static SourcedDrill withoutSecrets(SourcedDrill sourced) {
+        // The longest first, because one URL may be the start of another.
+        Map<String, String> shown = new TreeMap<>(Comparator.reverseOrder());
+        for (ProbeSettings probe : sourced.drill().probes()) {
+            shown.put(probe.url(), ProbeSecrets.hideInUrl(probe.url()));
+            probe.headers().forEach(header -> shown.put(header, ProbeSecrets.hideInHeader(header)));
+        }
+        String text = sourced.text();
+        for (Map.Entry<String, String> each : shown.entrySet()) {
+            text = text.replace(each.getKey(), each.getValue());
+        }
+        SourcedDrill hidden = text.equals(sourced.text())
+                ? sourced
+                : parse(text, sourced.path(), sourced.drill().name());
+        if (hidden.drill().probes().stream().anyMatch(probe -> !probe.equals(probe.withoutSecrets()))) {
+            throw UserException.usage(
+                    CatalogError.SECRET_NOT_HIDDEN.with(sourced.path()),
+                    "write it on one line without escapes, or as ${VARIABLE}");
+        }
+        return hidden;
     }
 
     private static YamlNode root(SourcedDrill sourced) {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import muster.engine.check.Check;
+import muster.engine.check.ProbeGap;
 import muster.engine.drill.Drill;
 import muster.engine.drill.DrillDecision;
 import muster.engine.drill.LoadSettings;
@@ -130,6 +131,7 @@ final class DrillSyntax {
                     NEEDS,
                     ALSO_OBSERVE,
                     WORKLOAD,
+                    ProbeSyntax.PROBES,
                     TIMELINE,
                     EXPECT,
                     DECISION,
@@ -152,6 +154,7 @@ final class DrillSyntax {
                 || !workloadFits
                 || !alsoObserveFits(values)
                 || !needsFits(values)
+                || !ProbeSyntax.namesFit(values)
                 || !runbookFits(values)) {
             return Optional.empty();
         }
@@ -173,7 +176,8 @@ final class DrillSyntax {
                         .orElse(
                                 name.startsWith("k3s-") && !kind(values).labOnly()
                                         ? StoreKind.Needs.K3S_BY_NAME
-                                        : StoreKind.Needs.ANY)));
+                                        : StoreKind.Needs.ANY),
+                plain(values.get(ProbeSyntax.PROBES))));
     }
 
     private static boolean needsFits(FieldValues values) {
@@ -296,7 +300,8 @@ final class DrillSyntax {
         boolean fits = true;
         for (LocatedValue<Check> expected : values.get(EXPECT)) {
             Check check = expected.value();
-            YamlPosition first = seen.putIfAbsent(check.id(), expected.position());
+            YamlPosition first = seen.putIfAbsent(
+                    check.id() + (check instanceof ProbeGap gap ? gap.probe() : ""), expected.position());
             if (first != null) {
                 values.refuse(
                         expected.position(), "%s is expected twice; the first is at %s".formatted(check.id(), first));

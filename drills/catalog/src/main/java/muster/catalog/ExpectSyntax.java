@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import muster.engine.check.AsPredicted;
 import muster.engine.check.BankInvariant;
 import muster.engine.check.BrokenGuarantees;
 import muster.engine.check.Check;
+import muster.engine.check.DrainCompletes;
 import muster.engine.check.DurationLimit;
 import muster.engine.check.Elections;
 import muster.engine.check.ElementsPersist;
@@ -26,6 +28,7 @@ import muster.engine.check.LocalReadGap;
 import muster.engine.check.LocalReadsAnswer;
 import muster.engine.check.LossesSalvaged;
 import muster.engine.check.LostWrites;
+import muster.engine.check.ProbeGap;
 import muster.engine.check.RedundancyReturns;
 import muster.engine.check.RestoredToSnapshot;
 import muster.engine.check.SecondaryLostWrites;
@@ -76,6 +79,9 @@ final class ExpectSyntax {
 
     private static final Field<Duration> STALE_AT_MOST =
             new Field<>("at-most", "How long at most.", QuantityFormat.LENGTH);
+
+    private static final Field<String> PROBE =
+            new Field<>("probe", "The probe; without it, every probe.", ProbeSyntax.PROBE_NAME, Optional.of(""));
 
     private static final Choice<Guarantee> GUARANTEE = new Choice<>(
             "guarantee",
@@ -159,12 +165,22 @@ final class ExpectSyntax {
                             "Each inserted element is stored exactly once after it is confirmed (workload kind insert)."),
                     plain(
                             new BankInvariant(),
-                            "All accounts hold the same total in every snapshot (workload kind bank).")),
+                            "All accounts hold the same total in every snapshot (workload kind bank)."),
+                    new Keyword.WithValue<>(
+                            new ProbeGap("", Duration.ZERO).id(),
+                            "How long all or some calls of a probe failed.",
+                            new Fields<Check>(
+                                    List.of(PROBE, SILENT_AT_MOST),
+                                    values -> Optional.of(new ProbeGap(values.get(PROBE), values.get(SILENT_AT_MOST)))),
+                            check -> check),
+                    plain(new AsPredicted(), "Each probe saw what was predicted before the first fault.")),
             Map.of(
                     new FaultEffective().id(),
                     "fault-effective is checked in every run that injects: remove the line",
                     new RedundancyReturns().id(),
                     "redundancy-returns is checked in every run that awaits it: remove the line",
+                    new DrainCompletes().id(),
+                    "drain-completes is checked in every run that drains: remove the line",
                     ServiceReturns.ID,
                     "service-returns is checked in every run that ends with a steady step: remove the line",
                     new SecondaryLostWrites().id(),
@@ -195,6 +211,9 @@ final class ExpectSyntax {
             case ElementsPersist _ -> List.of(ELEMENTS, WRITES, READS);
             case BankInvariant _ -> List.of(ACCOUNTS, WRITES);
             case Elections _,
+                    ProbeGap _,
+                    AsPredicted _,
+                    DrainCompletes _,
                     FaultEffective _,
                     RedundancyReturns _,
                     ServiceReturns _,
@@ -235,6 +254,9 @@ final class ExpectSyntax {
                     LocalReadGap _,
                     ElementsPersist _,
                     BankInvariant _,
+                    ProbeGap _,
+                    AsPredicted _,
+                    DrainCompletes _,
                     FaultEffective _,
                     WorkloadCheck _,
                     RedundancyReturns _,

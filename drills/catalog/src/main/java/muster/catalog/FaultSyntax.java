@@ -15,12 +15,14 @@ import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
 import muster.engine.fault.LinkCut;
 import muster.engine.fault.NetworkIsolation;
+import muster.engine.fault.NodeDrain;
 import muster.engine.fault.NodeLoss;
 import muster.engine.fault.NodePartition;
 import muster.engine.fault.NodeReboot;
 import muster.engine.fault.PacketDelay;
 import muster.engine.fault.PacketLoss;
 import muster.engine.fault.PeerScope;
+import muster.engine.fault.PodKill;
 import muster.engine.fault.PowerCut;
 import muster.engine.fault.ProcessKill;
 import muster.engine.fault.ProcessPause;
@@ -144,9 +146,13 @@ final class FaultSyntax {
                             "The member's node is switched off and on by hand, as the terminal asks. K3s only.",
                             new PowerCut()),
                     new Keyword.WithoutValue<>(
-                            "node-loss",
-                            "The member's node fails, with all its pods. PostgreSQL in pods only.",
-                            new NodeLoss()),
+                            "node-loss", "The member's node fails, with all its pods. K3s only.", new NodeLoss()),
+                    new Keyword.WithoutValue<>(
+                            "pod-kill", "A pod is deleted with a grace period of 1 s. K3s only.", new PodKill()),
+                    new Keyword.WithoutValue<>(
+                            "drain",
+                            "The node is cordoned until the recovery, and its pods are evicted. K3s only.",
+                            new NodeDrain()),
                     new Keyword.WithoutValue<>(
                             "node-partition",
                             "The member's whole node is isolated, and its processes keep running. PostgreSQL in pods only.",

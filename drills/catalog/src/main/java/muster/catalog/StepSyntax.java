@@ -9,6 +9,7 @@ import muster.engine.drill.Action;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.fault.Fault;
+import muster.engine.fault.PodKill;
 import muster.engine.shape.Choice;
 import muster.engine.shape.Field;
 import muster.engine.shape.FieldValues;
@@ -39,6 +40,13 @@ final class StepSyntax {
             Pattern.compile("^[A-Za-z0-9._-]*[0-9][A-Za-z0-9._-]*$"),
             name -> Optional.of(new Target.Named(name)));
 
+    private static final Choice<String> APPLICATION = new Choice<>(
+            "application",
+            List.of(new Keyword.WithoutValue<>(
+                    "probed", "The application of --application, or of the first probe.", "")),
+            Map.of(),
+            Optional.of(ProbeSyntax.APPLICATION_NAME));
+
     private static final Choice<Target> TARGET = new Choice<>(
             "target",
             List.of(
@@ -68,7 +76,17 @@ final class StepSyntax {
                     new Keyword.WithoutValue<>("first", "The first member, in the site's order.", new Target.Nth(1)),
                     new Keyword.WithoutValue<>("second", "The second member.", new Target.Nth(2)),
                     new Keyword.WithoutValue<>("third", "The third member.", new Target.Nth(3)),
-                    new Keyword.WithoutValue<>("hit", "The target of the enclosing inject step.", new Target.Hit())),
+                    new Keyword.WithoutValue<>("hit", "The target of the enclosing inject step.", new Target.Hit()),
+                    new Keyword.WithValue<>(
+                            "node-of",
+                            "The node with the most pods of an application.",
+                            APPLICATION,
+                            name -> new Target.OfApplication(name, false, null)),
+                    new Keyword.WithValue<>(
+                            "pod-of",
+                            "One ready pod of an application, for the fault pod-kill.",
+                            APPLICATION,
+                            name -> new Target.OfApplication(name, true, null))),
             Map.of(),
             Optional.of(MEMBER));
 
@@ -165,6 +183,13 @@ final class StepSyntax {
     }
 
     private static Optional<Step> inject(FieldValues values) {
+        boolean ofPod = values.get(INJECT_TARGET) instanceof Target.OfApplication of && of.pod();
+        if (ofPod != (values.get(INJECT_FAULT) instanceof PodKill)) {
+            values.refuse(
+                    values.position(INJECT_TARGET),
+                    "the fault pod-kill and the target {pod-of: NAMESPACE/NAME} go only with each other");
+            return Optional.empty();
+        }
         Duration holds = values.get(INJECT_FOR);
         List<Step> steps =
                 values.get(INJECT_STEPS).stream().map(LocatedValue::value).toList();

@@ -120,7 +120,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "store: etcd",
                         "store: etcd\ncolour: red",
                         "5:1: unknown key \"colour\"; valid here: title, believes, teaches, store,"
-                                + " needs, also-observe, workload, timeline, expect, decision, runbook"),
+                                + " needs, also-observe, workload, probes, timeline, expect, decision, runbook"),
                 both("keys: 4, ", "", "5:11: the key \"keys\" is missing; expected a whole number from 1 to 1024"),
                 both(
                         "clients: 3, rate: 100/s",
@@ -146,7 +146,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "13:5: unknown check \"availability\"; valid here:"
                                 + " write-gap, lost-writes, losses-salvaged, restored-to-snapshot, linearizable, elections, write-latency, writes-stop,"
                                 + " local-reads-answer, local-read-gap, stale-local-reads, staleness, session-guarantees,"
-                                + " broken-guarantees, elements-stay, bank"),
+                                + " broken-guarantees, elements-stay, bank, probe-gap, as-predicted"),
                 both(
                         "- linearizable",
                         "- fault-effective",
@@ -159,7 +159,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                 both(
                         "fault: kill",
                         "fault: drown",
-                        "8:21: unknown fault \"drown\"; valid here: kill, stop, pause, reboot, power-cut, node-loss, node-partition,"
+                        "8:21: unknown fault \"drown\"; valid here: kill, stop, pause, reboot, power-cut, node-loss, pod-kill, drain, node-partition,"
                                 + " switchover, lose-data, lose-disk, isolate, cut, loss, delay, settings, disk-full, quota-full, clock-jump, second-primary"),
                 both("fault: kill", "fault: isolate", "8:21: isolate needs a value: {from: …, direction: …}"),
                 both(
@@ -176,7 +176,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "target: leader",
                         "target: everyone",
                         "8:35: target must be one of leader, primary, follower, standby, every, quorum, minority, spared, first, second,"
-                                + " third, hit, or the name of a member, which contains a digit, such as m2; found the text \"everyone\""),
+                                + " third, hit, node-of, pod-of, or the name of a member, which contains a digit, such as m2; found the text \"everyone\""),
                 both("store: etcd", "store: etdc", "4:8: unknown store \"etdc\"; did you mean \"etcd\"?"),
                 both(
                         "redundancy: full",

@@ -293,7 +293,7 @@ class DrillReaderTest {
         assertThat(refusal("[]"))
                 .hasMessage(
                         file + ":1:1: a drill must be {title: …, believes: …, teaches: …, store: …,"
-                                + " needs: …, also-observe: …, workload: …, timeline: …, expect: …, decision: …, runbook: …}; found a list");
+                                + " needs: …, also-observe: …, workload: …, probes: …, timeline: …, expect: …, decision: …, runbook: …}; found a list");
         assertThat(refusal("[".repeat(1_000))).hasMessageContaining(file + ":1:");
         assertThat(refusal("a: ".repeat(100))).hasMessageContaining(file + ":1:");
     }

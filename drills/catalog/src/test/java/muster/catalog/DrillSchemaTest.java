@@ -94,6 +94,7 @@ class DrillSchemaTest {
                                         "fault-effective",
                                         "redundancy-returns",
                                         "service-returns",
+                                        "drain-completes",
                                         "secondary-lost-writes")
                                 .contains(check))
                         .toList());

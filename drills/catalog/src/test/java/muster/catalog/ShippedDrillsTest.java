@@ -45,6 +45,10 @@ class ShippedDrillsTest {
                 .extracting(sourced -> sourced.drill().name())
                 .containsExactlyInAnyOrder(
                         "cnpg-switchover",
+                        "k3s-cold-start",
+                        "k3s-node-drain",
+                        "k3s-node-outage",
+                        "k3s-pod-kill",
                         "dynamo-cart",
                         "dynamo-failure-detector",
                         "dynamo-quorums",
@@ -138,6 +142,9 @@ class ShippedDrillsTest {
             case "k3s-quorum-loss-permanent", "k3s-snapshot-restore" -> 200;
             // A node becomes NotReady after the node monitor's grace period of 40 s to 55 s.
             case "k3s-node-loss", "k3s-node-partition" -> 90;
+            // Pods must end and start; on a lost node, only after their toleration of 300 s.
+            case "k3s-pod-kill", "k3s-node-drain" -> 135;
+            case "k3s-node-outage" -> 495;
             default -> 35;
         };
         assertThat(drill.length()).isLessThanOrEqualTo(Duration.ofSeconds(most));
@@ -152,7 +159,7 @@ class ShippedDrillsTest {
             // The restore discards on purpose what was acknowledged after the snapshot, so the rest is not the history
             // of one register.
             assertThat(words).contains("restored-to-snapshot");
-        } else if (drill.store().equals("etcd")) {
+        } else if (drill.store().equals("etcd") && !drill.teaches().contains("applications")) {
             assertThat(words).contains("lost-writes", "linearizable", "write-gap", "elections");
         } else {
             // An asynchronous standby may lack acknowledged writes, and there is no leader election.
@@ -170,9 +177,8 @@ class ShippedDrillsTest {
         assertThat(decision.options())
                 .noneMatch(option ->
                         option.guarantee().isEmpty() || option.drawback().isEmpty());
-        assertThat(decision.options())
-                .hasSizeGreaterThan(1)
-                .anyMatch(option -> option.drills().contains(drill.name()));
+        assertThat(decision.options().size() + decision.alternatives().size()).isGreaterThan(1);
+        assertThat(decision.options()).anyMatch(option -> option.drills().contains(drill.name()));
         assertThat(new DrillFolder(Samples.SHIPPED).names())
                 .containsAll(decision.options().stream()
                         .flatMap(option -> option.drills().stream())

@@ -25,6 +25,7 @@ class PackageRulesTest {
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             Map.entry("command", List.of()),
             Map.entry("yaml", List.of()),
+            Map.entry("application", List.of()),
             Map.entry("json", List.of("command")),
             Map.entry("error", List.of("command")),
             Map.entry("shape", List.of("yaml")),
@@ -32,7 +33,7 @@ class PackageRulesTest {
             Map.entry("call", List.of("command")),
             Map.entry("member", List.of("command")),
             Map.entry("history", List.of("call", "storage", "command", "error")),
-            Map.entry("evidence", List.of("history", "call", "member", "storage", "command", "error")),
+            Map.entry("evidence", List.of("history", "call", "application", "member", "storage", "command", "error")),
             Map.entry("cluster", evidenceAnd("command", "error")),
             Map.entry("fault", evidenceAnd("cluster", "storage", "command", "error")),
             Map.entry("check", evidenceAnd()),
@@ -50,7 +51,7 @@ class PackageRulesTest {
             .importPackages("muster.engine");
 
     private static List<String> evidenceAnd(String... others) {
-        return Stream.concat(Stream.of("evidence", "history", "call", "member"), Stream.of(others))
+        return Stream.concat(Stream.of("evidence", "history", "application", "call", "member"), Stream.of(others))
                 .toList();
     }
 

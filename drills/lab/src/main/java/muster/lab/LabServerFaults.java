@@ -57,6 +57,8 @@ final class LabServerFaults {
                     ResolvedFault.PowerCut _,
                     ResolvedFault.LoseNode _,
                     ResolvedFault.PartNode _,
+                    ResolvedFault.KillPod _,
+                    ResolvedFault.Drain _,
                     ResolvedFault.Switchover _,
                     ResolvedFault.ByHand _,
                     ResolvedFault.FillQuota _ ->

@@ -251,6 +251,8 @@ public final class LabSite implements Site {
                     ResolvedFault.PowerCut _,
                     ResolvedFault.LoseNode _,
                     ResolvedFault.PartNode _,
+                    ResolvedFault.KillPod _,
+                    ResolvedFault.Drain _,
                     ResolvedFault.Switchover _,
                     ResolvedFault.ByHand _,
                     ResolvedFault.SecondPrimary _,

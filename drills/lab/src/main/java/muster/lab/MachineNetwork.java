@@ -1,6 +1,7 @@
 package muster.lab;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,11 @@ public final class MachineNetwork {
             System.setProperty(scheme + ".proxyPort", PROXY_PORT);
         }
         System.setProperty("http.nonProxyHosts", "");
+    }
+
+    /** Returns the address of the lab's proxy inside the lab. */
+    public static InetSocketAddress proxy() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(PROXY_PORT));
     }
 
     /**

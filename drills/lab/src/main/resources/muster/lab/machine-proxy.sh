@@ -2,7 +2,8 @@
 # Connects the lab's client to the network of this machine, where Prometheus, a Pushgateway or a trace collector may listen. Runs in that network,
 # once per connection, which is its standard input and output.
 #
-# An HTTP proxy (RFC 9112, 3.2.2 and 3.2.3; RFC 9110, 9.3.6) for one request or one tunnel per connection, with one additional method:
+# An HTTP proxy (RFC 9112, 3.2.2 and 3.2.3; RFC 9110, 9.3.6) for one request or one tunnel per connection, with two additional methods:
+#   DIAL tcp|udp/HOST/PORT          answers "connected" only after it has connected, or else the error; then a tunnel for a few seconds
 #   LISTEN ADDRESS PORT SOCKET      forwards connections to that address to relays/SOCKET until this connection closes
 #
 # Always exits with 0: after another status, the calling socat discards output that it has not forwarded yet.
@@ -45,6 +46,10 @@ case $method in
         done
         echo listening
         cat >/dev/null
+        ;;
+    DIAL)
+        # shellcheck disable=SC2016 # bash expands it
+        case $target in tcp/* | udp/*) LC_ALL=C timeout 5 bash -c 'exec 3<>"/dev/$0" && echo connected && exec socat - FD:3 2>/dev/null' "$target" 2>&1 || : ;; esac
         ;;
     CONNECT)
         while read -r header && [ "$header" != "$carriage_return" ] && [ -n "$header" ]; do :; done

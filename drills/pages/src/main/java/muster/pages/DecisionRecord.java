@@ -100,6 +100,9 @@ final class DecisionRecord {
             return List.of(findings.summary());
         }
         List<String> lines = new ArrayList<>();
+        findings.probes()
+                .forEach(probe -> lines.add("%s for %s: %s."
+                        .formatted(probe.failed() == 0 ? "Good" : "Bad", probe.name(), probe.summary())));
         WriteCounts writeCounts = findings.writeCounts();
         if (writeCounts.readBack() && writeCounts.lost() + writeCounts.diverged() == 0 && writeCounts.found() > 0) {
             lines.add("Good, because each of %s was in the store after recovery."

@@ -132,7 +132,12 @@ final class DrillReadiness {
             case Target.QuorumOfMembers _ -> whole.tolerates() + 1;
             case Target.Minority _ -> Math.max(1, whole.tolerates());
             case Target.Hit _ -> 0;
-            case Target.Leader _, Target.Follower _, Target.Spared _, Target.Nth _, Target.Named _ -> 1;
+            case Target.Leader _,
+                    Target.Follower _,
+                    Target.Spared _,
+                    Target.Nth _,
+                    Target.Named _,
+                    Target.OfApplication _ -> 1;
         };
     }
 }

@@ -3,7 +3,10 @@ package muster.sites;
 import java.time.Duration;
 import muster.engine.cluster.Site;
 import muster.engine.cluster.Store;
+import muster.engine.drill.Drill;
 import muster.engine.member.LeadershipView;
+import muster.engine.plan.Plan;
+import muster.engine.plan.Planner;
 import muster.engine.run.RunContext;
 import muster.engine.run.monitor.StatusProbe;
 
@@ -34,6 +37,16 @@ public record OpenCluster(RunContext runContext) implements AutoCloseable {
     /** Asks every server for its current status, and waits up to 3 s for the answers. */
     public LeadershipView status() throws InterruptedException {
         return StatusProbe.pollAll(store(), site().members(), System.nanoTime(), STATUS_DEADLINE);
+    }
+
+    /** Plans a drill from the servers' status, with its cost for the applications. */
+    public Plan plan(Drill drill, LeadershipView view) throws InterruptedException {
+        Plan plan = new Planner(site()).plan(drill, view, store());
+        return runContext
+                .applications()
+                .plan(drill, site().members(), view)
+                .map(plan::costing)
+                .orElse(plan);
     }
 
     @Override

@@ -158,7 +158,7 @@ public final class SiteCluster implements RegisteredSite {
                 new DrillReadiness(cluster.name(), access, servers).require(drill);
             }
             ServerSite site = new ServerSite(
-                    identity(servers),
+                    identity(servers).including(drill),
                     ServerUnit.K3S,
                     servers,
                     timers(snapshot),

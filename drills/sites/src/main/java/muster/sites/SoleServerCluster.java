@@ -56,7 +56,8 @@ record SoleServerCluster(SiteContext context, K3sCluster cluster, SiteSnapshot s
             new DrillReadiness(cluster.name(), access, List.of(server)).require(drill);
         }
         ServerSite site = new ServerSite(
-                new ServerSite.Identity(cluster.name(), cluster.kubeconfig().cluster(), List.of(server.node())),
+                new ServerSite.Identity(cluster.name(), cluster.kubeconfig().cluster(), List.of(server.node()))
+                        .including(drill),
                 ServerUnit.withoutEtcd(server.layout().apiPort()),
                 List.of(server),
                 survey(server.node()).timers(),

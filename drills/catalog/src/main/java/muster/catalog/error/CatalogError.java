@@ -19,6 +19,7 @@ public enum CatalogError implements ErrorTemplate {
     NO_SUCH_FILE("{file}: there is no such file"),
     NO_FILE_IN_FOLDER("no-such-file", "{file}: there is no such file{suggestion}"),
     NOT_A_FILE("{file}: this is not a file"),
+    SECRET_NOT_HIDDEN("{file}: a probe has a secret that cannot be kept out of the report"),
     RATE_NOT_REPLACED("cannot replace the rate in {file}"),
     UNKNOWN_DRILL("no drill is called {name}{suggestion}");
 

@@ -1,5 +1,6 @@
 package muster.engine.call;
 
+import java.util.Optional;
 import muster.engine.command.ForeignText;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,15 @@ public sealed interface Outcome {
             case AckedLocally acked -> true;
             case Refused refused -> false;
             case Unknown unknown -> false;
+        };
+    }
+
+    /** Returns the error; empty if the call was acknowledged. */
+    default Optional<String> error() {
+        return switch (this) {
+            case Acked _, AckedLocally _ -> Optional.empty();
+            case Refused refused -> Optional.of(refused.why());
+            case Unknown unknown -> Optional.of(unknown.why());
         };
     }
 }

@@ -25,6 +25,9 @@ public sealed interface Check
                 FaultEffective,
                 RedundancyReturns,
                 ServiceReturns,
+                ProbeGap,
+                AsPredicted,
+                DrainCompletes,
                 WorkloadCheck {
 
     /** Marks a check whose {@link #allows()} is an upper limit. It is shown beside the measured value even if the check holds. */

@@ -126,6 +126,12 @@ public sealed interface ResolvedFault {
     /** Promotes a standby while its primary runs. Recovery replaces its data by a copy of that primary's. */
     record SecondPrimary(Member member) implements ResolvedFault {}
 
+    /** Deletes the pod that the member names, as {@code NAMESPACE/NAME}. Nothing reverts that. */
+    record KillPod(Member member) implements ResolvedFault {}
+
+    /** Cordons the member's node, so that its pods can be evicted. Recovery lifts the cordon. */
+    record Drain(Member member) implements ResolvedFault {}
+
     /** Returns the fault's id, as in a drill. */
     default String id() {
         return switch (this) {
@@ -144,6 +150,8 @@ public sealed interface ResolvedFault {
             case Reboot _ -> "reboot";
             case PowerCut _ -> "power-cut";
             case LoseNode _ -> "node-loss";
+            case KillPod _ -> "pod-kill";
+            case Drain _ -> "drain";
             case PartNode _ -> "node-partition";
             case Switchover _ -> "switchover";
             case SecondPrimary _ -> "second-primary";

@@ -22,10 +22,7 @@ import muster.engine.member.StatusSample;
  * of {@link muster.engine.call.Balances}, or nothing while there are no accounts. A store without accounts refuses transfers and
  * snapshots.
  */
-public interface Store extends AutoCloseable {
-
-    /** The store's name in a drill file: {@code etcd}. */
-    String name();
+public interface Store extends ClientSource, AutoCloseable {
 
     /** Describes for the report how its probes connect: timeouts and back-off, one per line. */
     List<String> instrument();
@@ -34,13 +31,6 @@ public interface Store extends AutoCloseable {
     default List<String> functionInstrument() {
         return instrument();
     }
-
-    /**
-     * Opens a client of one member. Does not wait for the connection.
-     *
-     * @param run a prepared run; {@link #remove} deletes what its calls write
-     */
-    Client open(String run, Member member);
 
     /**
      * Asks one member for its status, over a separate connection that is reused by later calls.

@@ -4,10 +4,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import muster.engine.application.ProbeSettings;
 import muster.engine.check.Check;
+import muster.engine.check.DrainCompletes;
+import muster.engine.fault.NodeDrain;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.json.DeprecatedField;
+import muster.engine.member.Member;
 import muster.engine.member.StoreKind;
 import muster.engine.workload.Workload;
 
@@ -26,6 +31,7 @@ import muster.engine.workload.Workload;
  * @param secondaryStores the names of the secondary stores on the same nodes to observe
  * @param decision the decision that a run supports with figures
  * @param needs the site that it needs. It also follows from the store and from a switchover
+ * @param probes the calls to the owner's applications
  */
 public record Drill(
         String name,
@@ -39,7 +45,8 @@ public record Drill(
         Runbook runbook,
         List<String> secondaryStores,
         DrillDecision decision,
-        StoreKind.Needs needs) {
+        StoreKind.Needs needs,
+        List<ProbeSettings> probes) {
 
     public Drill {
         teaches = List.copyOf(teaches);
@@ -57,6 +64,36 @@ public record Drill(
         if (needs != StoreKind.Needs.ANY) {
             decision = decision.measuredBy(name, true);
         }
+    }
+
+    /** Creates a drill without probes. */
+    public Drill(
+            String name,
+            String title,
+            String believes,
+            List<String> teaches,
+            String store,
+            LoadSettings load,
+            List<Step> timeline,
+            List<Check> expect,
+            Runbook runbook,
+            List<String> secondaryStores,
+            DrillDecision decision,
+            StoreKind.Needs needs) {
+        this(
+                name,
+                title,
+                believes,
+                teaches,
+                store,
+                load,
+                timeline,
+                expect,
+                runbook,
+                secondaryStores,
+                decision,
+                needs,
+                List.of());
     }
 
     /** Creates a drill without secondary stores that names no decision. */
@@ -83,6 +120,46 @@ public record Drill(
                 List.of(),
                 DrillDecision.acceptance(title).measuredBy(name),
                 StoreKind.Needs.ANY);
+    }
+
+    /** Returns a copy in which the target of each fault is changed. */
+    public Drill withTargets(UnaryOperator<Target> change) {
+        return new Drill(
+                name,
+                title,
+                believes,
+                teaches,
+                store,
+                load,
+                withTargets(timeline, change),
+                expect,
+                runbook,
+                secondaryStores,
+                decision,
+                needs,
+                probes);
+    }
+
+    private static List<Step> withTargets(List<Step> steps, UnaryOperator<Target> change) {
+        return steps.stream()
+                .map(step -> step instanceof Step.Inject inject
+                        ? new Step.Inject(
+                                inject.fault(),
+                                change.apply(inject.target()),
+                                inject.holds(),
+                                withTargets(inject.steps(), change),
+                                inject.untilNewLeader())
+                        : step)
+                .toList();
+    }
+
+    /** Returns the nodes on which the applications among its targets were located. */
+    public Stream<String> applicationNodes() {
+        return injects().stream()
+                .flatMap(inject -> inject.target() instanceof Target.OfApplication of
+                        ? Stream.ofNullable(of.located())
+                        : Stream.empty())
+                .map(Member::node);
     }
 
     /** The kind of its store. */
@@ -128,9 +205,13 @@ public record Drill(
         return workload().hasClients();
     }
 
-    /** Returns the checks of the workload, followed by those that the drill expects. */
+    /** Returns the checks of the workload, followed by those that the drill expects, and that of a drain. */
     public List<Check> checks() {
-        return Stream.<Check>concat(workload().checks().stream(), expect.stream())
+        Stream<Check> ofDrain = injects().stream()
+                .filter(inject -> inject.fault() instanceof NodeDrain)
+                .limit(1)
+                .map(_ -> new DrainCompletes());
+        return Stream.concat(Stream.<Check>concat(workload().checks().stream(), expect.stream()), ofDrain)
                 .toList();
     }
 

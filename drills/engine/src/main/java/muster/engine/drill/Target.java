@@ -2,6 +2,8 @@ package muster.engine.drill;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
+import muster.engine.member.Member;
+import org.jspecify.annotations.Nullable;
 
 /** The target of a fault or an action, usually given by role. It is resolved to members when the step starts. */
 public sealed interface Target {
@@ -18,6 +20,9 @@ public sealed interface Target {
             case Hit hit -> "the member that the enclosing fault hit";
             case Nth nth ->
                 "the %s member".formatted(List.of("first", "second", "third").get(nth.number() - 1));
+            case OfApplication of ->
+                (of.pod() ? "a pod of " : "the node of ")
+                        + (of.application().isEmpty() ? "the probed application" : of.application());
             case Named named -> named.member();
         };
     }
@@ -72,4 +77,14 @@ public sealed interface Target {
      */
     @JsonTypeName("named")
     record Named(String member) implements Target {}
+
+    /**
+     * A pod of an application, or its node. It is located once, before the plan, so that the fault hits what the operator has confirmed.
+     *
+     * @param application {@code NAMESPACE/NAME}; empty for that of the run's first probe
+     * @param located null in a drill as it was read
+     */
+    @JsonTypeName("of-application")
+    record OfApplication(
+            String application, boolean pod, @Nullable Member located) implements Target {}
 }

@@ -37,12 +37,14 @@ public enum EngineError implements ErrorTemplate {
     NO_HOME("HOME is not set"),
     NO_FOLLOWER("the drill targets a follower, but the cluster has only one member"),
     NO_LEADER("the drill targets the leader, but there is no leader"),
+    TARGET_NOT_LOCATED("only run and plan can find {target}, and only on a cluster with pods"),
     TARGET_OUT_OF_RANGE("no-target", "the drill targets member {number}, but there are only {count}"),
     NO_FAILED_MEMBER("no-target", "the drill targets the failed member, but no fault is active"),
     LINKS_CUT_ALREADY(
             "{fault} of {member} stands inside a fault that has cut the same links, so it could not be verified"),
     NO_PEER_LEFT("{fault} of every member leaves no peer by which its recovery could be verified"),
     PACKET_FILTER_FAILED("{place} cannot {ability}: {reason}"),
+    PROBE_NOT_STEADY("{failure}. Nothing was injected."),
     RECOVERY_FAILED("{step}: {reason}"),
     RECOVERY_NOT_VERIFIED("{reason}; the recovery is not verified: {faults}"),
     RECOVERY_TOO_LATE(

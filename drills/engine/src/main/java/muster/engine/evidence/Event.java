@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.time.Duration;
 import java.util.List;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.call.Interval;
 import muster.engine.call.RecoveredWrite;
 import muster.engine.json.FormatVersion;
@@ -230,11 +231,7 @@ public sealed interface Event {
     @JsonTypeName("redundancy-reached")
     record RedundancyReached(Interval reached, String text) implements Event {}
 
-    /**
-     * The cluster did not return to full redundancy in time.
-     *
-     * @param text what was missing
-     */
+    /** The cluster did not return to full redundancy in time, or a probe did not answer. The text says what was missing. */
     @JsonTypeName("redundancy-missed")
     record RedundancyMissed(String text) implements Event {}
 
@@ -363,11 +360,11 @@ public sealed interface Event {
         }
     }
 
-    /**
-     * The run failed and could not continue.
-     *
-     * @param why the reason on one line
-     */
+    /** Something about the owner's applications, or their probes. */
+    @JsonTypeName("applications")
+    record OfApplications(ApplicationEvent detail) implements Event {}
+
+    /** The run failed and could not continue, for a reason on one line. */
     @JsonTypeName("failed")
     record RunFailed(String why) implements Event {}
 

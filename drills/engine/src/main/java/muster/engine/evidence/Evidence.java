@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.call.Interval;
 import muster.engine.call.Operation;
 import muster.engine.call.RecoveredWrite;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubts problems of the files, such as a torn last line that was dropped
  * @param secondary the evidence of each secondary store, with its own calls, status samples and events
  * @param nodeEvents what the nodes did, in the order of time, if the store is the user's own program
+ * @param probes the calls to the owner's applications
  */
 public record Evidence(
         RunFacts facts,
@@ -35,7 +37,8 @@ public record Evidence(
         List<StatusSample> statusSamples,
         List<String> doubts,
         List<Evidence> secondary,
-        List<NodeEvent> nodeEvents) {
+        List<NodeEvent> nodeEvents,
+        List<ProbeCalls> probes) {
 
     /** Threads that were delayed together do not resume at exactly the same time. */
     private static final long STALL_MARGIN_NANOS = 50_000_000;
@@ -50,6 +53,19 @@ public record Evidence(
         nodeEvents = nodeEvents.stream()
                 .sorted(Comparator.comparingLong(NodeEvent::atNanos))
                 .toList();
+    }
+
+    /** Creates the evidence of a run without probes. */
+    public Evidence(
+            RunFacts facts,
+            List<JournalEntry> journal,
+            List<Operation> ops,
+            List<RecoveredWrite> found,
+            List<StatusSample> samples,
+            List<String> doubts,
+            List<Evidence> secondary,
+            List<NodeEvent> nodeEvents) {
+        this(facts, journal, ops, found, samples, doubts, secondary, nodeEvents, List.of());
     }
 
     /** Creates the evidence of a run without secondary stores. */
@@ -103,13 +119,13 @@ public record Evidence(
 
     /** Returns a copy with other calls. */
     public Evidence withCalls(List<Operation> calls) {
-        return new Evidence(facts, journal, calls, found, statusSamples, doubts, secondary, nodeEvents);
+        return new Evidence(facts, journal, calls, found, statusSamples, doubts, secondary, nodeEvents, probes);
     }
 
     /** Returns a copy with another prediction. */
     public Evidence predicted(Prediction prediction) {
         return new Evidence(
-                facts.predicted(prediction), journal, ops, found, statusSamples, doubts, secondary, nodeEvents);
+                facts.predicted(prediction), journal, ops, found, statusSamples, doubts, secondary, nodeEvents, probes);
     }
 
     /**
@@ -136,6 +152,15 @@ public record Evidence(
     public <E extends Event> List<E> events(Class<E> kind) {
         return journal.stream()
                 .map(JournalEntry::event)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    /** Returns the events about applications of one type, in order. */
+    public <E extends ApplicationEvent> List<E> applicationEvents(Class<E> kind) {
+        return events(Event.OfApplications.class).stream()
+                .map(Event.OfApplications::detail)
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();

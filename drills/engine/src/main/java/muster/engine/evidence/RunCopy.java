@@ -30,6 +30,7 @@ public final class RunCopy {
             "word",
             "signal",
             "role",
+            "effect",
             "kind",
             "function",
             "outcome",

@@ -65,6 +65,11 @@ public record RunFolder(Path path) {
         return path.resolve("history-%s.jsonl".formatted(store));
     }
 
+    /** The calls of a probe, by its position from 0. */
+    public Path probeHistory(int probe) {
+        return history("probe-" + (probe + 1));
+    }
+
     /** The status samples of a secondary store's members. */
     public Path views(String store) {
         return path.resolve("views-%s.jsonl".formatted(store));
@@ -154,7 +159,15 @@ public record RunFolder(Path path) {
                 : List.of();
         List<Evidence> secondary = new SecondaryEvidence(this, began.facts(), entries).read(doubts);
         return new Evidence(
-                began.facts(), entries, history.ops(), history.found(), samples, doubts, secondary, nodeEvents);
+                began.facts(),
+                entries,
+                history.ops(),
+                history.found(),
+                samples,
+                doubts,
+                secondary,
+                nodeEvents,
+                ProbeCalls.read(this, entries));
     }
 
     /** Reads the status samples of the members. */

@@ -64,7 +64,7 @@ final class SecondaryEvidence {
                 removed.store().equals(store) ? new Event.WorkloadRemoved(removed.keys(), removed.left()) : null;
             case Event.SecondaryStarted began -> began.store().equals(store) ? began : null;
             case Event.ReadBack _, Event.Salvaged _, Event.WorkloadRemoved _, Event.LoadShed _ -> null;
-            case Event.RedundancyReached _, Event.RedundancyMissed _ -> null;
+            case Event.RedundancyReached _, Event.RedundancyMissed _, Event.OfApplications _ -> null;
             case Event.RunStarted _,
                     Event.StepStarted _,
                     Event.StepEnded _,

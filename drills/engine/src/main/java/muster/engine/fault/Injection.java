@@ -29,9 +29,14 @@ public final class Injection implements AutoCloseable {
     private final NodeGuard guard;
     private final Shell witness;
     private final FaultRecovery faultRecovery;
+    /** The nodes that a person switches off after this injection, and on before its recovery; empty for none. */
+    private final String switched;
+
     private boolean closed;
 
-    private Injection(InjectionContext injectionContext, NodeFault fault, int number) throws InterruptedException {
+    private Injection(InjectionContext injectionContext, NodeFault fault, int number, String switched)
+            throws InterruptedException {
+        this.switched = switched;
         this.injectionContext = injectionContext;
         this.fault = fault;
         this.sent = injectionContext.unannounced() ? fault.concealed() : fault;
@@ -56,10 +61,8 @@ public final class Injection implements AutoCloseable {
                 injectionContext.journal(),
                 injectionContext.clock());
         faultRecovery.awaitNode(fault.unreachableFor());
-        if (fault.byHand()) {
-            faultRecovery.byHand(
-                    injectionContext.site().manualStep(),
-                    "switch %s on again now".formatted(fault.member().node()));
+        if (!switched.isEmpty()) {
+            faultRecovery.byHand(injectionContext.site().manualStep(), "switch %s on again now".formatted(switched));
         }
     }
 
@@ -95,10 +98,19 @@ public final class Injection implements AutoCloseable {
             throws InterruptedException {
         List<Injection> injections = new ArrayList<>();
         List<InjectionProtocol.Part> parts = new ArrayList<>();
+        // Nodes lose and regain their power together. The last fault is injected last, and recovered first.
+        List<String> byHand = faults.stream()
+                .filter(NodeFault::byHand)
+                .map(fault -> fault.member().node())
+                .toList();
         for (NodeFault fault : faults) {
+            boolean asks = fault.byHand() && fault.member().node().equals(byHand.getLast());
             boolean injects = injected.contains(fault.member());
             Injection injection = new Injection(
-                    injects ? injectionContext : injectionContext.withoutEvents(), fault, first + injections.size());
+                    injects ? injectionContext : injectionContext.withoutEvents(),
+                    fault,
+                    first + injections.size(),
+                    asks ? String.join(", ", byHand) : "");
             injections.add(injection);
             parts.add(new InjectionProtocol.Part(
                     phase -> {
@@ -176,8 +188,8 @@ public final class Injection implements AutoCloseable {
         if (fault.order() != null) {
             var _ = fault.order().send();
         }
-        if (fault.byHand()) {
-            injectionContext.site().manualStep().ask("switch off %s now".formatted(intent.node()));
+        if (!switched.isEmpty()) {
+            injectionContext.site().manualStep().ask("switch off %s now".formatted(switched));
         }
         injectionContext
                 .journal()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import muster.engine.application.PlannedImpact;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Step;
 import muster.engine.member.Member;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param length the total length of the drill's fixed time windows
  * @param tolerates for a drill that promotes a standby under the servers' own settings, what these guarantee
  * @param program what the workload's own client program does; null for a load of reads and writes
+ * @param applications the cost for the owner's applications; null if the drill neither probes nor moves any
  */
 public record Plan(
         String drill,
@@ -43,7 +45,8 @@ public record Plan(
         @JsonProperty("acts") List<PlannedAction> actions,
         Duration length,
         @Nullable String tolerates,
-        @Nullable PlannedProgram program) {
+        @Nullable PlannedProgram program,
+        @Nullable PlannedImpact applications) {
 
     public Plan {
         members = List.copyOf(members);
@@ -67,7 +70,28 @@ public record Plan(
                 actions,
                 length,
                 guarantee,
-                program);
+                program,
+                applications);
+    }
+
+    /** Returns a copy with the cost for the applications. */
+    public Plan costing(PlannedImpact impact) {
+        return new Plan(
+                drill,
+                title,
+                believes,
+                site,
+                members,
+                leader,
+                arithmetic,
+                exceeds,
+                prediction,
+                faults,
+                actions,
+                length,
+                tolerates,
+                program,
+                impact);
     }
 
     /**

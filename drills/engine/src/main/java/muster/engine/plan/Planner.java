@@ -203,7 +203,7 @@ public final class Planner {
                     NodeFault.latest(targets.openAtMost(inject, view)),
                     scripts.inject().text(),
                     scripts.recover().text()));
-            if (inject.fault().takesVoter()) {
+            if (inject.fault().takesVoter() && site.members().contains(member)) {
                 taken.add(member.name());
             }
         }
@@ -266,7 +266,8 @@ public final class Planner {
                 plannedActions,
                 drill.length(),
                 null,
-                Plan.PlannedProgram.of(drill).orElse(null));
+                Plan.PlannedProgram.of(drill).orElse(null),
+                null);
     }
 
     private ImpactEstimate predict(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import muster.engine.drill.Step;
 import muster.engine.drill.Target;
 import muster.engine.error.EngineError;
@@ -54,6 +55,14 @@ public record TargetResolver(List<Member> members, boolean program) {
             case Target.Hit hit ->
                 throw UserException.usage(EngineError.NO_FAILED_MEMBER.with(), "put the step inside an inject");
             case Target.Nth nth -> List.of(nth(nth.number()));
+            case Target.OfApplication of ->
+                List.of(Optional.ofNullable(of.located())
+                        .map(located -> members.stream()
+                                .filter(member -> member.name().equals(located.name()))
+                                .findFirst()
+                                .orElse(located))
+                        .orElseThrow(() -> UserException.usage(
+                                EngineError.TARGET_NOT_LOCATED.with(of.describe()), "muster run DRILL --site NAME")));
             case Target.Named named -> List.of(named(named.member()));
         };
     }

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param outage whose time the longest write outage was; null if no write was acknowledged
  * @param twoLeaders what showed two leaders at once; null if nothing did
  * @param load the load of the clients and of the machine; null in the report of an earlier version
+ * @param probes what the probes of the owner's applications saw
  * @param analysis the {@link #ANALYSIS} that wrote this report; null before the first
  */
 @SchemaName(Findings.SCHEMA)
@@ -80,12 +81,18 @@ public record Findings(
         @Nullable OutageAccount outage,
         @Nullable TwoLeaders twoLeaders,
         @Nullable RunLoad load,
+        @Nullable List<ProbeResult> probes,
         @Nullable Integer analysis) {
     /** Raise this when the same evidence gives other figures or verdicts, so that stored reports are rebuilt. */
     public static final int ANALYSIS = 1;
 
     /** The name and version of this record's format. */
     public static final String SCHEMA = "muster.report/1";
+
+    @Override
+    public List<ProbeResult> probes() {
+        return probes == null ? List.of() : probes;
+    }
 
     /** True if an earlier analysis wrote this report. */
     public boolean outdated() {

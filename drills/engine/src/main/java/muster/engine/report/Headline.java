@@ -37,7 +37,9 @@ record Headline(String sentence, String details) {
             Outage outage,
             WriteAccounting accounting,
             Optional<MeasuredThroughput> throughput) {
-        String result = missedFault(evidence).orElseGet(() -> result(evidence, verdicts, outage, accounting));
+        String result = missedFault(evidence)
+                .orElseGet(() -> ProbeSentences.around(
+                        result(evidence, verdicts, outage, accounting), evidence, verdicts, outage));
         return qualified(throughput.map(measured -> measured.sentence() + " ").orElse("") + result, evidence, verdicts);
     }
 

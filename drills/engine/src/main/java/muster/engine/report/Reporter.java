@@ -109,6 +109,7 @@ public final class Reporter {
                 outage.account().orElse(null),
                 TwoLeaders.of(evidence, accounting).orElse(null),
                 RunLoad.of(drill.load(), evidence),
+                ProbeResult.of(evidence),
                 Findings.ANALYSIS);
         return new Report(drill, evidence, findings);
     }
@@ -124,6 +125,7 @@ public final class Reporter {
                 .map(Variant::name)
                 .collect(Collectors.toSet());
         add(checks, new ServiceReturns(mistakes), drill.hasClients() && endsSteadily(drill.timeline()));
+
         add(checks, new SecondaryLostWrites(), !drill.secondaryStores().isEmpty());
         return checks;
     }

@@ -10,6 +10,7 @@ import muster.engine.cluster.Store;
 import muster.engine.evidence.RunFacts;
 import muster.engine.member.LeadershipView;
 import muster.engine.member.StatusSample;
+import muster.engine.run.load.RunApplications;
 import muster.engine.run.monitor.RunClock;
 import muster.engine.run.monitor.StatusProbe;
 
@@ -20,13 +21,24 @@ import muster.engine.run.monitor.StatusProbe;
  * @param store the driver of the target store
  * @param secondaryStores the secondary stores to observe
  * @param stateSource the source of the state of nodes and workloads; only used if there are secondary stores
+ * @param applications the owner's applications, with their probes
  */
-public record RunContext(Site site, Store store, List<SecondaryStore> secondaryStores, ClusterStateSource stateSource) {
+public record RunContext(
+        Site site,
+        Store store,
+        List<SecondaryStore> secondaryStores,
+        ClusterStateSource stateSource,
+        RunApplications applications) {
 
     private static final Duration STATUS_DEADLINE = Duration.ofSeconds(1);
 
     public RunContext {
         secondaryStores = List.copyOf(secondaryStores);
+    }
+
+    /** Creates an environment without applications. */
+    public RunContext(Site site, Store store, List<SecondaryStore> secondaryStores, ClusterStateSource stateSource) {
+        this(site, store, secondaryStores, stateSource, RunApplications.NONE);
     }
 
     /** Creates an environment without secondary stores. */

@@ -34,6 +34,7 @@ import muster.engine.fault.LockRecord;
 import muster.engine.fault.SiteLock;
 import muster.engine.history.HistoryLog;
 import muster.engine.member.StoreKind;
+import muster.engine.run.load.ProbeWorkloads;
 import muster.engine.run.load.SecondaryWorkload;
 import muster.engine.run.load.SecondaryWorkloads;
 import muster.engine.run.load.WorkloadRecord;
@@ -280,6 +281,8 @@ public final class Runner {
                     recording.clock(),
                     liveStats);
             try (load;
+                    ProbeWorkloads probes =
+                            new ProbeWorkloads(context.applications(), recording.journal(), recording.clock());
                     StatusPoller poller = new StatusPoller(
                             store,
                             site.members(),
@@ -291,6 +294,7 @@ public final class Runner {
                             new MetricScraper(store, site.members(), recording.metrics(), recording.clock())) {
                 CostMeter cost = CostMeter.start(recording.clock());
                 load.start();
+                probes.start(recording.run(), recording.folder(), liveStats);
                 liveStats.addSecondary(secondaries.start(
                         new ClusterStatePoller(context.stateSource(), recording.journal(), recording.clock())));
                 started.accept(liveStats);
@@ -309,11 +313,13 @@ public final class Runner {
                         liveStats,
                         steadiness,
                         load,
+                        probes,
                         secondaries::warm,
                         () -> finished,
                         () -> {
                             load.check();
                             poller.check();
+                            probes.check();
                             secondaries.check();
                             flusher.check();
                         });

@@ -7,6 +7,7 @@ import muster.engine.drill.SteadyLimits;
 import muster.engine.error.EngineError;
 import muster.engine.error.UserException;
 import muster.engine.member.LeadershipView;
+import muster.engine.run.load.ProbeWorkloads;
 import muster.engine.run.monitor.LiveStats;
 import muster.engine.run.monitor.MachineLoad;
 import muster.engine.workload.ComparedWorkload;
@@ -79,6 +80,20 @@ final class Steadiness {
                         : EngineError.CLUSTER_NOT_STEADY.with(seconds, problem.get(), machine.describe()),
                 "start again later");
         throw refusal;
+    }
+
+    /**
+     * Stops a run that needs a steady cluster if a probe fails.
+     *
+     * @throws UserException if the run must stop
+     */
+    void requireAnswers(ProbeWorkloads probes) {
+        Optional<String> failure = probes.unsteady();
+        if (wait != null && failure.isPresent()) {
+            refusal = UserException.undecided(
+                    EngineError.PROBE_NOT_STEADY.with(failure.get()), "correct the probe, or start again later");
+            throw refusal;
+        }
     }
 
     /** Describes this machine's load since a time of the run; empty unless it can explain failed calls. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -12,21 +11,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import muster.engine.call.CallCount;
 import muster.engine.call.Interval;
-import muster.engine.cluster.FaultScripts;
-import muster.engine.cluster.ResolvedFault;
 import muster.engine.drill.Step;
 import muster.engine.error.ClusterException;
 import muster.engine.error.EngineError;
 import muster.engine.evidence.Event;
 import muster.engine.fault.Injection;
 import muster.engine.fault.InjectionContext;
-import muster.engine.fault.NodeFault;
 import muster.engine.member.LeadershipView;
 import muster.engine.member.Member;
 import muster.engine.member.StoreKind;
 import muster.engine.plan.ClusterHealth;
 import muster.engine.plan.Redundancy;
 import muster.engine.plan.TargetResolver;
+import muster.engine.run.load.ProbeWorkloads;
 import muster.engine.run.load.WorkloadRunner;
 import muster.engine.run.monitor.LiveStats;
 import muster.engine.run.monitor.StatusPoller;
@@ -54,6 +51,7 @@ final class StepRunner {
     private final LiveStats liveStats;
     private final Steadiness steadiness;
     private final WorkloadRunner load;
+    private final ProbeWorkloads probes;
     private final BooleanSupplier warm;
     private final BooleanSupplier finished;
     private final RecordingCheck recordingCheck;
@@ -79,12 +77,14 @@ final class StepRunner {
             LiveStats liveStats,
             Steadiness steadiness,
             WorkloadRunner load,
+            ProbeWorkloads probes,
             BooleanSupplier warm,
             BooleanSupplier finished,
             RecordingCheck recordingCheck) {
         this.store = store;
         this.steadiness = steadiness;
         this.load = load;
+        this.probes = probes;
         this.warm = warm;
         this.program = program;
         this.finished = () -> finished.getAsBoolean() || (program != null && program.hopeless());
@@ -102,8 +102,11 @@ final class StepRunner {
      */
     void play(List<Step> steps, ArmedFaults armed) throws InterruptedException {
         steadySteps = Step.flatten(steps).filter(Step.Steady.class::isInstance).count();
-        while (!load.warm() || !warm.getAsBoolean()) {
+        while (!load.warm() || !probes.warm() || !warm.getAsBoolean()) {
             pauseUntil(now() + WARM_POLL.toNanos());
+        }
+        if (Step.flatten(steps).anyMatch(Step.Inject.class::isInstance)) {
+            steadiness.requireAnswers(probes);
         }
         if (program != null) {
             pauseUnless(program::started, now() + ProgramWatch.ELECTION_LIMIT.toNanos());
@@ -164,6 +167,7 @@ final class StepRunner {
             return;
         }
         steadiness.begin();
+        probes.steadyBegins();
         note(new Event.StepStarted(place, name, "%d s".formatted(length.toSeconds())));
         long writes = liveStats.writesAcknowledged();
         long reads = liveStats.readsAcknowledged();
@@ -223,7 +227,7 @@ final class StepRunner {
         actionRunner.faultBegins(view);
         TargetResolver targets = new TargetResolver(injectionContext.site().members(), program != null);
         List<Member> members = targets.resolve(inject.target(), view);
-        List<Member> rest = targets.rest(members, view);
+
         String names = String.join(", ", members.stream().map(Member::name).toList());
         note(new Event.StepStarted(
                 place,
@@ -232,24 +236,19 @@ final class StepRunner {
                         .formatted(inject.fault().id(), names, inject.holds().toSeconds())));
         Deque<Injection> open = new ArrayDeque<>();
         try {
-            List<NodeFault> faults = new ArrayList<>();
-            for (Member member : members) {
-                faults.add(nodeFault(inject, member, rest, targets.openAtMost(inject, view)));
-            }
+            StepFaults faults = StepFaults.of(inject, targets, view, injectionContext.site(), probes.applications());
+            probes.predict(inject.fault(), members, view);
             int first = injections + 1;
-            injections += faults.size();
-            Injection.open(injectionContext, faults, first).forEach(open::push);
+            injections += members.size();
+            Injection.open(injectionContext, faults.all(), first).forEach(open::push);
             long until = now() + inject.holds().toNanos();
             hit.push(members.getFirst());
             play(inject.steps(), 1, place + ".");
-            if (!inject.superseded()) {
-                pauseUnless(
-                        latest -> inject.untilNewLeader()
-                                && latest.leadership() instanceof LeadershipView.AgreedLeader agreed
-                                && members.stream()
-                                        .noneMatch(member -> member.name().equals(agreed.leader())),
-                        until);
+            while (now() < until && !finished.getAsBoolean() && !faults.over(liveStats.view())) {
+                faults.sustain();
+                pauseUntil(Math.min(until, now() + SLICE.toNanos()));
             }
+            faults.outcomes().forEach(this::note);
         } finally {
             hit.remove(members.getFirst());
             if (hit.isEmpty()) {
@@ -277,6 +276,7 @@ final class StepRunner {
             }
             Optional<Duration> again = steadiness.nextRound(round);
             if (again.isEmpty()) {
+                steadiness.requireAnswers(probes);
                 changed = true;
                 return;
             }
@@ -312,22 +312,6 @@ final class StepRunner {
         return liveStats.view();
     }
 
-    private NodeFault nodeFault(Step.Inject inject, Member member, List<Member> rest, Duration open) {
-        ResolvedFault resolvedFault = inject.fault().resolve(member, rest);
-        FaultScripts scripts = injectionContext.site().scripts(resolvedFault);
-        // Manual steps get additional time before and after the fault.
-        Duration recoversWithin = NodeFault.latest(open)
-                .plus(inject.fault().byHand() ? inject.fault().downtime() : Duration.ZERO);
-        return new NodeFault(
-                inject.fault().id(),
-                member,
-                scripts,
-                injectionContext.site().order(resolvedFault).orElse(null),
-                recoversWithin,
-                inject.fault().downtime(),
-                inject.fault().byHand());
-    }
-
     private void await(String place, Step.AwaitRedundancy await) throws InterruptedException {
         if (program != null && program.hopeless()) {
             return;
@@ -347,6 +331,8 @@ final class StepRunner {
                             liveStats.view(), injectionContext.site().members().size());
             if (state.full()) {
                 note(new Event.RedundancyReached(new Interval(lastMissing, now()), state.text()));
+                pauseUnless(_ -> probes.failure().isEmpty(), limit);
+                probes.failure().map(Event.RedundancyMissed::new).ifPresent(this::note);
                 note(new Event.StepEnded(place, state.text()));
                 return;
             }

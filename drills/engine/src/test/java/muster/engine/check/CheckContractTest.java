@@ -36,6 +36,9 @@ class CheckContractTest {
             new FaultEffective(),
             new RedundancyReturns(),
             new ServiceReturns(Set.of()),
+            new ProbeGap("", Duration.ofSeconds(1)),
+            new AsPredicted(),
+            new DrainCompletes(),
             new SecondaryLostWrites());
 
     private static final Evidence SAMPLE = SampleEvidence.leaderKill();

@@ -35,6 +35,7 @@ public final class EvidenceBuilder {
     private final List<StatusSample> samples = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
     private final List<NodeEvent> nodeEvents = new ArrayList<>();
+    private final List<ProbeCalls> probes = new ArrayList<>();
     private RunFacts facts;
 
     private EvidenceBuilder(int members) {
@@ -341,6 +342,12 @@ public final class EvidenceBuilder {
                 null));
     }
 
+    /** Adds the calls of a probe. */
+    public EvidenceBuilder probe(ProbeCalls calls) {
+        probes.add(calls);
+        return this;
+    }
+
     /** Adds a doubt about the run's files. */
     public EvidenceBuilder doubt(String doubt) {
         doubts.add(doubt);
@@ -352,7 +359,7 @@ public final class EvidenceBuilder {
         List<StatusSample> ordered = samples.stream()
                 .sorted(java.util.Comparator.comparingLong(StatusSample::askedNanos))
                 .toList();
-        return new Evidence(facts, journal, ops, found, ordered, doubts, List.of(), nodeEvents);
+        return new Evidence(facts, journal, ops, found, ordered, doubts, List.of(), nodeEvents, probes);
     }
 
     private LogPosition stamp(String endpoint) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.call.Interval;
 import muster.engine.call.LogPosition;
 import muster.engine.call.RecoveredWrite;
@@ -26,6 +27,7 @@ class JsonTest {
     private static List<Event> events() {
         return List.of(
                 new Event.RunStarted(EvidenceBuilder.members(3).build().facts()),
+                new Event.OfApplications(new ApplicationEvent.ProbeStarted("wiki", "http://wiki.test/")),
                 new Event.StepStarted("2.1", "inject", "kill m2"),
                 new Event.StepEnded("2.1", "done"),
                 new Event.FaultIntended(1, "kill", "m2", "n2", "echo \"heal\"\n"),

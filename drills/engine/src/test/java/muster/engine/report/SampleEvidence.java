@@ -296,6 +296,7 @@ public final class SampleEvidence {
                 sample.outage(),
                 null,
                 sample.load(),
+                List.of(),
                 sample.analysis());
     }
 }

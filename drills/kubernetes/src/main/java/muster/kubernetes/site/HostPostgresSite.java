@@ -122,6 +122,8 @@ public final class HostPostgresSite extends NodeSite {
                     ResolvedFault.PowerCut _,
                     ResolvedFault.LoseNode _,
                     ResolvedFault.PartNode _,
+                    ResolvedFault.KillPod _,
+                    ResolvedFault.Drain _,
                     ResolvedFault.LoseData _,
                     ResolvedFault.LoseDisk _,
                     ResolvedFault.Switchover _ -> throw ServerSupport.HOST_POSTGRES.refusal(fault);

@@ -15,7 +15,7 @@ import muster.kubernetes.error.KubernetesError;
 import muster.kubernetes.status.ServerFitness;
 
 /**
- * Builds the scripts that stop or isolate the whole K3s server or agent on which a PostgreSQL pod runs. The node is isolated
+ * Builds the scripts that stop or isolate the whole K3s server or agent on which a pod runs. The node is isolated
  * before its processes are killed, so that its peers see no closed connections. The fault is rejected if the
  * remaining servers would not be an etcd quorum: the whole cluster would stop, and the failover of PostgreSQL could
  * not be observed.
@@ -104,7 +104,7 @@ final class NodeLossFault {
                             : "%s: without %s only %d of %d etcd members are left, which is not a quorum"
                                     .formatted(pod.name(), pod.node(), servers.size() - 1, servers.size()));
         }
-        if (others.stream().allMatch(other -> other.node().equals(pod.node()))) {
+        if (!others.isEmpty() && others.stream().allMatch(other -> other.node().equals(pod.node()))) {
             throw new UserException(
                     KubernetesError.ALL_PODS_ON_ONE_NODE.with(pod.name(), pod.node()),
                     Suggestion.of(

@@ -51,6 +51,7 @@ final class NodeScripts {
             "k3s-disk.sh",
             "lost-disk.sh",
             "containers.sh",
+            "cordon.sh",
             "manager.sh",
             PatroniSwitchoverFault.SCRIPT,
             CloudNativePgSwitchoverFault.SCRIPT,

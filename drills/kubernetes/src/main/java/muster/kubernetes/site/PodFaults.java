@@ -67,6 +67,8 @@ final class PodFaults {
             case ResolvedFault.PartNode _ -> thenRejoin(member, node.part(member, others(member)));
             case ResolvedFault.Configure configure -> configure(configure);
             case ResolvedFault.Reboot _,
+                    ResolvedFault.KillPod _,
+                    ResolvedFault.Drain _,
                     ResolvedFault.PowerCut _,
                     ResolvedFault.FillDisk _,
                     ResolvedFault.LoseDisk _,

@@ -8,17 +8,20 @@ import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
+import muster.engine.cluster.Shell;
 import muster.engine.command.ShellCommand;
 import muster.engine.fault.FaultSupport;
 import muster.engine.fault.PacketFilters;
 import muster.engine.member.Member;
 import muster.kubernetes.NodeAccess;
+import muster.kubernetes.settings.ServerLayout;
 import muster.kubernetes.status.ServerFitness;
 
 /** Builds the scripts for each fault on a server of a site. */
 final class ServerFaults {
 
     private static final List<String> WITHOUT_ETCD = List.of("kill", "stop", "pause", "reboot", "power-cut");
+    private static final List<String> ON_ANY_NODE = List.of("node-loss", "pod-kill", "drain");
     private static final List<String> SIGNALS = List.of("kill", "pause", "lose-data", "lose-disk", "disk-full");
     private static final List<String> ON_DATA = List.of("lose-data", "lose-disk", "disk-full");
 
@@ -29,6 +32,8 @@ final class ServerFaults {
     private final NoSpaceFaults noSpace;
     private final DataLossFault member;
     private final QuorumLossFault recovery;
+    private final NodeLossFault nodeLoss;
+    private final NodeAccess access;
 
     ServerFaults(
             String site,
@@ -38,6 +43,8 @@ final class ServerFaults {
             NodeAccess access,
             Path recoveries) {
         this.unit = unit;
+        this.access = access;
+        this.nodeLoss = new NodeLossFault(nodeScripts, servers, access);
         this.nodeScripts = nodeScripts;
         this.servers = servers;
         this.filters = new PacketFilters(
@@ -63,7 +70,9 @@ final class ServerFaults {
         if (!support.faults().contains(fault.id())) {
             throw support.refusal(fault);
         }
-        requirePossible(fault);
+        if (!ON_ANY_NODE.contains(fault.id())) {
+            requirePossible(fault);
+        }
         return switch (fault) {
             case ResolvedFault.Kill _ -> scripts(member, "kill", "is-down", "start", "runs");
             case ResolvedFault.Terminate _ -> scripts(member, "terminate", "is-down", "start", "runs");
@@ -85,13 +94,40 @@ final class ServerFaults {
             case ResolvedFault.LoseData _ -> this.member.lose(server(member));
             case ResolvedFault.LoseDisk _ -> recovery.lose(member);
             case ResolvedFault.PowerCut _ -> scripts(member, "unplug", "unplugged", "return", "returned");
-            case ResolvedFault.LoseNode _,
-                    ResolvedFault.PartNode _,
+            case ResolvedFault.LoseNode _ -> nodeLoss.lose(member, List.of());
+            case ResolvedFault.Drain _ -> cordon(member);
+            // The API deletes the pod. Its node only admits the fault, so that a halt or another drill prevents it.
+            case ResolvedFault.KillPod _ ->
+                new FaultScripts(
+                        ShellCommand.of("echo", "the API deletes the pod " + member.name()),
+                        ShellCommand.of("echo", "on " + member.node()),
+                        ShellCommand.of("true"),
+                        ShellCommand.of("echo", "nothing to revert"));
+            case ResolvedFault.PartNode _,
                     ResolvedFault.Switchover _,
                     ResolvedFault.Configure _,
                     ResolvedFault.SecondPrimary _,
                     ResolvedFault.ClockJump _ -> throw support.refusal(fault);
         };
+    }
+
+    private FaultScripts cordon(Member member) {
+        ServerLayout layout = servers.stream()
+                .filter(server -> server.node().equals(member.node()))
+                .findFirst()
+                .map(SiteServer::layout)
+                .orElse(ServerLayout.USUAL);
+        List<String> node = List.of(member.node(), layout.program(), layout.data());
+        Shell.Result able = NodePrecheck.ask(
+                access,
+                member.node(),
+                ShellCommand.resource(NodeScripts.class, "cordon.sh").with(node).with("check"));
+        if (!able.ok()) {
+            throw NodePrecheck.refusal(able);
+        }
+        ShellCommand script = nodeScripts.command("cordon.sh").with(node);
+        return new FaultScripts(
+                script.with("cordon"), script.with("cordoned"), script.with("uncordon"), script.with("uncordoned"));
     }
 
     private void requirePossible(ResolvedFault fault) {
@@ -187,6 +223,7 @@ final class ServerFaults {
         return servers.stream()
                 .filter(server -> server.node().equals(member.node()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no server " + member.node()));
+                .orElseThrow(() -> ServerSite.unsupported("%s is no server, and supports only %s"
+                        .formatted(member.node(), String.join(", ", ON_ANY_NODE))));
     }
 }

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.engine.cluster.FaultScripts;
 import muster.engine.cluster.ManualStep;
 import muster.engine.cluster.Procedure;
 import muster.engine.cluster.ResolvedAction;
 import muster.engine.cluster.ResolvedFault;
 import muster.engine.command.ShellCommand;
+import muster.engine.drill.Drill;
 import muster.engine.error.UserException;
 import muster.engine.member.Member;
 import muster.engine.member.Timers;
@@ -86,6 +88,16 @@ public final class ServerSite extends NodeSite {
     public record Identity(String name, String cluster, List<String> nodes) {
         public Identity {
             nodes = List.copyOf(nodes);
+        }
+
+        /** Returns a copy with the agents that a drill hits; null stands for no drill. */
+        public Identity including(@Nullable Drill drill) {
+            return new Identity(
+                    name,
+                    cluster,
+                    Stream.concat(nodes.stream(), Stream.ofNullable(drill).flatMap(Drill::applicationNodes))
+                            .distinct()
+                            .toList());
         }
     }
 
@@ -187,6 +199,8 @@ public final class ServerSite extends NodeSite {
             case ResolvedFault.Impair _,
                     ResolvedFault.Cut _,
                     ResolvedFault.FillQuota _,
+                    ResolvedFault.KillPod _,
+                    ResolvedFault.Drain _,
                     ResolvedFault.Configure _,
                     ResolvedFault.SecondPrimary _,
                     ResolvedFault.ClockJump _,

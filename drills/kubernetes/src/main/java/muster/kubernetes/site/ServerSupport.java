@@ -17,7 +17,10 @@ public final class ServerSupport {
             "quota-full",
             "disk-full",
             "reboot",
-            "power-cut");
+            "power-cut",
+            "node-loss",
+            "pod-kill",
+            "drain");
 
     /** PostgreSQL in a pod without a manager. */
     public static final FaultSupport POD = FaultSupport.of(

@@ -60,6 +60,7 @@ record DecisionLimit(String failure, Kind kind, long most) {
                             kind,
                             switch (kind) {
                                 case MISSING_WRITES, ANOMALIES -> most;
+                                case APPLICATION_OUTAGE -> Math.max(floor, most * SPREAD);
                                 case WRITE_OUTAGE -> Math.max(Math.max(predicted, floor), most * SPREAD);
                                 case WRITE_LATENCY -> most * SPREAD;
                             })));

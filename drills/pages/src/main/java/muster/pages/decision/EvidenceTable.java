@@ -27,6 +27,8 @@ record EvidenceTable(DecisionBasis basis, Kind kind) {
         return switch (kind) {
             case MISSING_WRITES -> "Missing writes: acknowledged, but not in the store afterwards";
             case WRITE_OUTAGE -> "Write outage: the longest time without an acknowledged write";
+            case APPLICATION_OUTAGE ->
+                "Application outage: the longest of any probe, with the time that it waited for a node";
             case ANOMALIES -> "Anomalies: how often the mistake did harm";
             case WRITE_LATENCY -> "Median write: the latency of an acknowledged write";
         };

@@ -169,7 +169,7 @@ record MeasuredOption(
                 figure.least() > 0
                         ? Optional.of("acknowledged writes go missing")
                         : Optional.of("every acknowledged write stays").filter(_ -> !option.mayLoseWrites());
-            case WRITE_LATENCY -> Optional.empty();
+            case WRITE_LATENCY, APPLICATION_OUTAGE -> Optional.empty();
         });
     }
 

@@ -1,10 +1,12 @@
 package muster.pages.decision;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import muster.engine.check.Quantities;
 import muster.engine.report.Figure;
+import muster.engine.report.ProbeResult;
 import muster.engine.report.PromotionRound;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantResult;
@@ -21,6 +23,8 @@ record OptionFigure(Kind kind, Figure figure) {
     enum Kind {
         /** Acknowledged writes that the store does not have after the recovery, also if they could be salvaged. */
         MISSING_WRITES("missing writes"),
+        /** The longest outage of a probe, in a drill on applications. */
+        APPLICATION_OUTAGE("application outage"),
         /** The longest time without an acknowledged write. */
         WRITE_OUTAGE("write outage"),
         /** The median latency of a write. */
@@ -46,7 +50,13 @@ record OptionFigure(Kind kind, Figure figure) {
 
     /** Returns the figures of a whole run. Those that it did not measure are missing. */
     static List<OptionFigure> of(RunFigures run) {
-        return of(run.missingWrites(), run.writeOutage(), run.writeLatency());
+        List<OptionFigure> figures = of(run.missingWrites(), run.writeOutage(), run.writeLatency());
+        run.findings().probes().stream()
+                .filter(probe -> probe.predicted() != null)
+                .map(ProbeResult::outage)
+                .max(Comparator.comparingLong(Figure::upper))
+                .ifPresent(longest -> figures.add(new OptionFigure(Kind.APPLICATION_OUTAGE, longest)));
+        return figures;
     }
 
     /** Returns the figures of one of several promotions in a run. Its outage counts from the order to promote. */

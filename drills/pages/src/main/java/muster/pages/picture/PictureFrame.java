@@ -44,6 +44,8 @@ record PictureFrame(Report report, TimeAxis axis, String id) {
                     .forEach(lane -> rows.add(
                             new Row("%s %s".formatted(kind, lane.member()), Terminology.of(secondary.store()), lane)));
         }
+        findings.probes()
+                .forEach(probe -> rows.add(new Row(probe.name(), terms, new Lane(probe.name(), probe.lane()))));
         return rows;
     }
 

@@ -11,7 +11,10 @@ public enum RolePattern {
     NO_LEADER("no-leader", "no leader", "M-1 7l8-8M-1 1l2-2M5 7l2-2"),
     DEAD("dead", "dead", "M-1 -1l8 8M-1 7l8-8"),
     SILENT("silent", "silent", "M3 3h.01"),
-    INVALID("garbled", "invalid answer", "M3 -1v8");
+    INVALID("garbled", "invalid answer", "M3 -1v8"),
+    ANSWERS("answers", "answers", ""),
+    PARTLY("partly", "some calls fail", "M-1 7l8-8M-1 1l2-2M5 7l2-2"),
+    FAILS("fails", "down", "M-1 -1l8 8M-1 7l8-8");
 
     private final String state;
     private final String label;
@@ -46,7 +49,7 @@ public enum RolePattern {
             case LEADER -> terms.leader();
             case FOLLOWER -> terms.follower();
             case NO_LEADER -> terms.alone();
-            case LEARNER, DEAD, SILENT, INVALID -> label;
+            case LEARNER, DEAD, SILENT, INVALID, ANSWERS, PARTLY, FAILS -> label;
         };
     }
 

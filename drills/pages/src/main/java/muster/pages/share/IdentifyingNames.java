@@ -7,8 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ProbeCalls;
+import muster.engine.fault.NodeDrain;
+import muster.engine.json.Json;
 import muster.engine.member.Member;
 
 /** Collects the names in a run's evidence that could identify a cluster or people. */
@@ -35,6 +39,9 @@ final class IdentifyingNames {
     private static final Pattern FLAG = Pattern.compile(
             "(kubectl[^;|&\n]*? -n|--(?:namespace|site|context|statefulset|confirm))[ =]([a-z0-9][a-z0-9./-]*)");
 
+    private static final Pattern OF_APPLICATIONS = Pattern.compile(
+            "([a-z][a-z0-9-]*)/([a-z0-9][a-z0-9.-]*)|(?:ready|Terminating|[A-Z]\\w+, \\w+) on ([a-z0-9.-]+)");
+
     private final Map<String, IdentifierKind> names = new LinkedHashMap<>();
 
     /** Returns the names with their kinds, in the order in which they were found. */
@@ -57,8 +64,21 @@ final class IdentifyingNames {
             add(IdentifierKind.NODE, fault.node());
             add(IdentifierKind.MEMBER, fault.member());
         }
+        if (evidence.faults().stream().anyMatch(fault -> fault.fault().equals(new NodeDrain().id()))) {
+            evidence.events(Event.FaultVerified.class).forEach(drain -> addApplications(drain.evidence()));
+        }
         evidence.events(Event.ActionStarted.class).forEach(action -> add(IdentifierKind.MEMBER, action.member()));
+        for (ProbeCalls probe : evidence.probes()) {
+            add(IdentifierKind.NAME, probe.name());
+            // The errors of TLS repeat a host name without its scheme.
+
+            add(IdentifierKind.HOST, probe.url().replaceFirst("^\\w+://(?:[^/]*@)?([a-zA-Z][\\w.-]*)?.*", "$1"));
+        }
+        evidence.applicationEvents(ApplicationEvent.class).stream()
+                .filter(event -> !(event instanceof ApplicationEvent.ProbeStarted))
+                .forEach(event -> addApplications(Json.write(event)));
         for (Event.ClusterStateChanged seen : evidence.events(Event.ClusterStateChanged.class)) {
+            addApplications(seen.before() + " " + seen.now());
             String[] words = seen.what().split(" ", 2);
             if (words.length == 2) {
                 add(words[0].equals("node") ? IdentifierKind.NODE : IdentifierKind.MEMBER, words[1]);
@@ -86,6 +106,18 @@ final class IdentifyingNames {
                 add(IdentifierKind.NAME, parts[1]);
             }
         }
+    }
+
+    /** Texts about applications name each object as {@code NAMESPACE/NAME}, and a pod's node after its state. */
+    private void addApplications(String text) {
+        OF_APPLICATIONS.matcher(text).results().forEach(found -> {
+            if (found.group(3) == null) {
+                add(IdentifierKind.NAMESPACE, found.group(1));
+                add(IdentifierKind.NAME, found.group(2));
+            } else {
+                add(IdentifierKind.NODE, found.group(3));
+            }
+        });
     }
 
     private static IdentifierKind identity(String word) {

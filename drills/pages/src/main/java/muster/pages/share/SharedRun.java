@@ -2,6 +2,7 @@ package muster.pages.share;
 
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import muster.engine.check.ProbeGap;
 import muster.engine.drill.Drill;
 import muster.engine.evidence.RunFolder;
 
@@ -39,7 +40,12 @@ public record SharedRun(RunFolder folder, Drill drill, String text, boolean publ
                 drill.store(),
                 drill.load(),
                 drill.timeline(),
-                drill.expect(),
+                drill.expect().stream()
+                        .map(check ->
+                                (check instanceof ProbeGap gap && !gap.probe().isEmpty())
+                                        ? new ProbeGap(change.apply(gap.probe()), gap.atMost())
+                                        : check)
+                        .toList(),
                 drill.runbook().with(change),
                 drill.secondaryStores(),
                 drill.decision().with(change),

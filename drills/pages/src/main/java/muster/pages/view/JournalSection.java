@@ -1,5 +1,6 @@
 package muster.pages.view;
 
+import muster.engine.application.ApplicationEvent;
 import muster.engine.check.Quantities;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.JournalEntry;
@@ -116,6 +117,8 @@ final class JournalSection {
                                 .formatted(Quantities.grouped(removed.keys()), Quantities.grouped(removed.left())));
             case Event.ClusterStateChanged seen ->
                 new Fact(seen.what(), "%s, was %s".formatted(seen.now(), seen.before()));
+            case Event.OfApplications(ApplicationEvent detail) ->
+                new Fact(detail.label(), String.join("; ", detail.lines()));
             case Event.Interrupted interrupted -> new Fact("interrupted", "by signal " + interrupted.signal());
             case Event.RunFailed failed -> new Fact("could not continue", failed.why());
             case Event.RunEnded ended -> new Fact("run ends", "");

@@ -55,6 +55,7 @@ public record ReportView(
     public static ReportView of(Report report, Attachments attachments) {
         Findings findings = report.findings();
         List<Section> sections = new ArrayList<>();
+        sections.addAll(ProbeSection.of(findings));
         sections.addAll(new SharedNodeSection(report).sections());
         Stream.ofNullable(findings.variants()).map(VariantView::details).forEach(sections::add);
         if (!findings.ofClientProgram() || !findings.phases().isEmpty()) {

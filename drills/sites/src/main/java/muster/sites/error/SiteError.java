@@ -66,6 +66,7 @@ public enum SiteError implements ErrorTemplate {
     SERVERS_OUTSIDE_LAB("outside-lab", "this process runs outside the lab's network and cannot reach its servers"),
     PASSWORD_IN_FILE("{file} contains a PostgreSQL password in plain text"),
     PODS_MISSING("{cluster} has {running} of {count} pods running; drills need a running primary and all standbys"),
+    PROBE_MISSING("{drill} expects probe-gap of {probe}, and the run has no such probe"),
     PROGRAM_MISSING("{node} lacks {programs}"),
     ROLE_WITHOUT_REPLICATION("role {role} of {primary} may not replicate"),
     ROOT_NEEDED("the login on {node} has user ID {user}; drills need root"),

@@ -1,6 +1,7 @@
 package muster.sites.registry;
 
 import java.util.List;
+import muster.engine.application.ProbeSettings;
 import muster.engine.json.FormatVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param agent true if the node agent provides the access to the nodes; null, as in a file of an earlier version, if it does not
  * @param allowance the allowed faults; null if drills are forbidden
  * @param hosts the hosts; null for a K3s cluster
+ * @param probes those that run beside every drill, without any secret; null if there are none
  */
 @FormatVersion(1)
 public record SiteEntry(
@@ -23,7 +25,20 @@ public record SiteEntry(
         @Nullable String ssh,
         @Nullable Boolean agent,
         @Nullable Allowance allowance,
-        @Nullable PlainHosts hosts) {
+        @Nullable PlainHosts hosts,
+        @Nullable List<ProbeSettings> probes) {
+
+    /** Creates a site without probes. */
+    public SiteEntry(
+            String name,
+            @Nullable String kubeconfig,
+            @Nullable String context,
+            @Nullable String ssh,
+            @Nullable Boolean agent,
+            @Nullable Allowance allowance,
+            @Nullable PlainHosts hosts) {
+        this(name, kubeconfig, context, ssh, agent, allowance, hosts, null);
+    }
 
     /**
      * The limits for drills.
@@ -64,6 +79,15 @@ public record SiteEntry(
 
     /** Returns a copy with other limits for drills. */
     public SiteEntry with(@Nullable Allowance other) {
-        return new SiteEntry(name, kubeconfig, context, ssh, agent, other, hosts);
+        return new SiteEntry(name, kubeconfig, context, ssh, agent, other, hosts, probes);
+    }
+
+    public List<ProbeSettings> keptProbes() {
+        return probes == null ? List.of() : probes;
+    }
+
+    /** Returns a copy with other probes. */
+    public SiteEntry keeping(List<ProbeSettings> others) {
+        return new SiteEntry(name, kubeconfig, context, ssh, agent, allowance, hosts, others.isEmpty() ? null : others);
     }
 }

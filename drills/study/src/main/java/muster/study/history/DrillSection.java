@@ -2,6 +2,7 @@ package muster.study.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param text describes which runs are compared
  * @param figures the figures
  * @param recent the newest runs
+ * @param probes a row for each probe of the newest runs; no table if there are none
  * @param older the other runs; without rows if there are none
  * @param olderTitle the number of other runs as text
  */
@@ -33,6 +35,7 @@ record DrillSection(
         String text,
         List<Figure> figures,
         LinkedTable recent,
+        List<LinkedTable> probes,
         LinkedTable older,
         String olderTitle) {
 
@@ -69,8 +72,22 @@ record DrillSection(
                                 figure("%s-%s".formatted(id, StoredNames.kebab(indicator.name())), indicator, drill))
                         .toList(),
                 table(indicators, budget, runs.subList(0, shown)),
+                probes(runs.subList(0, shown)),
                 table(indicators, budget, older),
                 Quantities.count(older.size(), "earlier run"));
+    }
+
+    private static List<LinkedTable> probes(List<PastRun> runs) {
+        LinkedTable.Builder table = new LinkedTable.Builder("Probes", "Probe", "Run", "Outage");
+        runs.stream()
+                .flatMap(run -> run.probes().stream()
+                        .map(probe -> List.of(
+                                Entry.text(probe.name()),
+                                Entry.text(HistoryView.time(run.started())),
+                                Entry.text(probe.summary()))))
+                .sorted(Comparator.comparing(row -> row.getFirst().text()))
+                .forEach(table::row);
+        return Stream.of(table.build()).filter(built -> !built.rows().isEmpty()).toList();
     }
 
     static Entry verdict(PastRun run) {

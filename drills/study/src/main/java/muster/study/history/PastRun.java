@@ -8,6 +8,7 @@ import muster.checker.verdict.VerdictKind;
 import muster.engine.check.FaultEffective;
 import muster.engine.check.Quantities;
 import muster.engine.member.Timers;
+import muster.engine.report.Figure;
 import muster.engine.report.Findings;
 import muster.engine.report.RunFigures;
 import muster.engine.workload.VariantComparison;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param excluded why the trends exclude this run; null if they include it
  * @param anomaly what the wrong variants of its workload showed, such as {@code lost updates}; null if they showed nothing, or if it has none
  * @param division how its write outage divides, such as {@code until promotion + 234 ms}; null if all of it was the store's time
+ * @param probes the outage of each probe
  * @param files the names of its existing files for people: report, runbook, decision record
  */
 public record PastRun(
@@ -50,7 +52,11 @@ public record PastRun(
         @Nullable String excluded,
         @Nullable String anomaly,
         @Nullable String division,
+        List<ProbeRow> probes,
         List<String> files) {
+
+    /** The worst outage of one probe, in words and as a figure. */
+    public record ProbeRow(String name, String summary, Figure outage, double failedShare) {}
 
     static final int LAST_JUDGED_EXIT = 2;
 
@@ -77,6 +83,9 @@ public record PastRun(
                         .map(VariantComparison::anomaly)
                         .orElse(null),
                 new RunFigures(findings).division().orElse(null),
+                findings.probes().stream()
+                        .map(probe -> new ProbeRow(probe.name(), probe.summary(), probe.outage(), probe.failedShare()))
+                        .toList(),
                 files);
     }
 

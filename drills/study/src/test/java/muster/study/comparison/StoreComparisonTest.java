@@ -246,6 +246,7 @@ class StoreComparisonTest {
                 sample.outage(),
                 twoLeaders,
                 sample.load(),
+                List.of(),
                 sample.analysis());
     }
 

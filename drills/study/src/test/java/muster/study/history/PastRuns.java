@@ -37,6 +37,7 @@ public final class PastRuns {
                 null,
                 null,
                 null,
+                List.of(),
                 List.of("report.html", "adr.md"));
     }
 
@@ -67,6 +68,7 @@ public final class PastRuns {
                 exit > PastRun.LAST_JUDGED_EXIT ? "the run could not continue" : null,
                 null,
                 null,
+                List.of(),
                 run.files());
     }
 

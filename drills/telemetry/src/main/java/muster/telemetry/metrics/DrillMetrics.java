@@ -1,11 +1,16 @@
 package muster.telemetry.metrics;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import muster.engine.call.Interval;
+import muster.engine.call.Operation;
 import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
+import muster.engine.evidence.ProbeCalls;
 import muster.engine.history.OperationList;
 import muster.engine.member.StatusSample;
 import muster.engine.report.Findings;
@@ -46,6 +51,7 @@ final class DrillMetrics {
         window(labels.series(MetricNames.DRILL_ACTIVE.series()), new Interval(0, endNanos()));
         faults();
         roles();
+        evidence.probes().forEach(this::probe);
         new OperationMetrics(calls, samples, labels).add(stepNanos, endNanos());
         new OutageMetrics(report, samples, labels).add(stepNanos);
     }
@@ -86,6 +92,24 @@ final class DrillMetrics {
         }
         for (long at = window.toNanos(); at <= endNanos(); at += stepNanos) {
             samples.add(series, at, 0);
+        }
+    }
+
+    private void probe(ProbeCalls probe) {
+        Labels of = labels.with("probe", probe.name());
+        Map<String, Integer> counts = new HashMap<>();
+        for (Operation call : probe.calls().stream()
+                .sorted(Comparator.comparingLong(Operation::doneNanos))
+                .toList()) {
+            String outcome = CallLabels.outcome(call.outcome());
+            samples.add(
+                    of.with("outcome", outcome).series(MetricNames.PROBE_CALLS.series()),
+                    call.doneNanos(),
+                    counts.merge(outcome, 1, Integer::sum));
+            samples.add(
+                    of.series(MetricNames.PROBE_SUCCESS.series()),
+                    call.doneNanos(),
+                    call.outcome().acknowledged() ? 1 : 0);
         }
     }
 

@@ -111,6 +111,18 @@ public final class LiveMetrics implements Consumer<JournalEntry> {
                     () -> role(liveStats, member).equals(MetricNames.UNREACHABLE) ? 1 : 0);
         }
         liveStats.onEnded(this::count);
+        liveStats.probes().forEach(this::followProbe);
+    }
+
+    private void followProbe(String name, LiveStats probe) {
+        Tags of = tags.and("probe", name);
+        AtomicInteger success = new AtomicInteger();
+        gauge(MetricNames.PROBE_SUCCESS, of, success::get);
+        probe.onEnded(call -> {
+            success.set(call.outcome().acknowledged() ? 1 : 0);
+            registry.counter(MetricNames.PROBE_CALLS.metric(), of.and("outcome", CallLabels.outcome(call.outcome())))
+                    .increment();
+        });
     }
 
     private void begin(String drill, String site, String store) {

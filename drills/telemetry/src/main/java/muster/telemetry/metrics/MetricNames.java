@@ -18,6 +18,8 @@ enum MetricNames {
             "muster_longest_write_outage_seconds",
             "gauge",
             "The longest time so far without an acknowledged write, from the first fault on; it never falls during a drill."),
+    PROBE_CALLS("muster_probe_calls", "counter", "Calls to one of your applications, by probe and outcome."),
+    PROBE_SUCCESS("muster_probe_success", "gauge", "1 if the last call of a probe was answered; else 0."),
     MEMBER_ROLE("muster_member_role", "gauge", "1 for the role that a member reported; 0 for the others."),
     MEMBER_TERM("muster_member_term", "gauge", "Raft term of an etcd member, timeline of a PostgreSQL server."),
     FAULTS_OPEN("muster_faults_open", "gauge", "Faults in Muster's ledger whose recovery is not yet verified."),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import muster.engine.application.ApplicationEvent;
 import muster.engine.call.Interval;
 import muster.engine.check.Quantities;
 import muster.engine.drill.Action;
@@ -102,6 +103,8 @@ public record JournalEvent(Interval at, String source, String text, boolean own,
                             "%s exported that existed only on this server"
                                     .formatted(writes(salvaged.writes().size())));
                 case Event.SecondaryStarted began -> one(at, OWN, "%s is observed, too".formatted(began.store()));
+                case Event.OfApplications(ApplicationEvent detail) ->
+                    detail.lines().stream().flatMap(line -> one(at, OWN, detail.label() + ": " + line));
                 case Event.ClusterStateChanged noticed ->
                     Stream.of(new JournalEvent(
                             noticed.between(),

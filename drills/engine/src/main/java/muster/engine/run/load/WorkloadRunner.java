@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import muster.engine.cluster.ClientSource;
 import muster.engine.cluster.ProgramStore;
-import muster.engine.cluster.Store;
 import muster.engine.drill.LoadSettings;
 import muster.engine.error.ClusterException;
 import muster.engine.error.CodedException;
@@ -45,7 +45,7 @@ public final class WorkloadRunner implements AutoCloseable {
 
     private final LoadSettings settings;
     private final Workload workload;
-    private final Store store;
+    private final ClientSource store;
     private final String run;
     private final List<Member> members;
     private final RunClock clock;
@@ -66,7 +66,7 @@ public final class WorkloadRunner implements AutoCloseable {
 
     public WorkloadRunner(
             LoadSettings settings,
-            Store store,
+            ClientSource store,
             String run,
             List<Member> members,
             HistoryLog history,

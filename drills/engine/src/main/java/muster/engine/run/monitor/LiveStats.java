@@ -28,6 +28,7 @@ public final class LiveStats {
     private final AtomicLong failed = new AtomicLong();
     private final List<Consumer<Operation>> listeners = new CopyOnWriteArrayList<>();
     private volatile Map<String, LiveStats> secondary = Map.of();
+    private final Map<String, LiveStats> probes = new ConcurrentHashMap<>();
     private volatile long lastWriteNanos = Long.MIN_VALUE;
 
     public LiveStats(List<Member> members, RunClock clock) {
@@ -46,6 +47,11 @@ public final class LiveStats {
     /** Returns the state of each secondary store, by its name. */
     public Map<String, LiveStats> secondary() {
         return secondary;
+    }
+
+    /** Returns the state of each probe by its name. The run adds them before it announces itself. */
+    public Map<String, LiveStats> probes() {
+        return probes;
     }
 
     public void addSecondary(Map<String, LiveStats> stores) {
