@@ -1,6 +1,6 @@
 #!/bin/sh
 # Counts how often the drills on nodes pass Muster's reference nodes, and catch and name the bugs of PlantedBugs.java. With Go, also checks the
-# starters. Run it after ./verify, which compiles the test programs. A round of all cases takes about 25 minutes.
+# starters. Run it after ./verify, which compiles the test programs. A round of all cases takes about 30 minutes.
 #
 #   cli/bench/planted-bugs.sh [ROUNDS [CASE...]]      a case is a drill, "ring", a bug below, "starters", or "planted" for both; default: 20 rounds of all
 #
@@ -52,6 +52,15 @@ count() {
 # bug TEXT WORD...: this command names the bug of the current case with this text.
 bug() { count "$each" "$rounds" 1 "$@" --program "$bugs $each"; }
 
+lab_up() { "$tree/muster" lab up --etcd 0 --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }; }
+
+# in_own_lab COMMAND...: runs a case whose drill needs another number of nodes.
+in_own_lab() {
+    "$tree/muster" lab down >/dev/null 2>&1
+    "$@"
+    lab_up
+}
+
 # starter NAME TEXT WORD...: the starter is formatted, passes go vet, builds, and fails its drill with this text.
 starter() {
     folder=$scratch/$1 starter=$1 text=$2
@@ -73,11 +82,12 @@ starters() {
 }
 
 planted='votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks
-    stale-counter no-cas right-counter fades gives-up dies floods starters'
+    stale-counter no-cas right-counter fades gives-up dies floods echoes-first counts-in-memory tells-all-twice own-offsets own-registers
+    local-reads starters'
 [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring planted
 # shellcheck disable=SC2046 # the cases are words
 case " $* " in *' planted '*) set -- $(for each; do if [ "$each" = planted ]; then echo "$planted"; else basename "$each"; fi; done) ;; esac
-"$tree/muster" lab up --etcd 0 --nodes 5 >"$scratch/out" 2>&1 || { cat "$scratch/out" >&2 && exit 1; }
+lab_up
 for each; do
     each=$(basename "$each" .yaml)
     case $each in
@@ -95,6 +105,13 @@ for each; do
         fades) bug 'did not recover' run node-kv ;;
         gives-up) bug 'nobody stood again' run node-election ;;
         dies) bug 'no handler for topology' run node-broadcast ;;
+        echoes-first) bug 'the text of another request' run node-echo ;;
+        counts-in-memory) bug 'again after its restart' run node-unique-ids ;;
+        own-offsets) bug 'Give out each offset once' run node-kafka ;;
+        own-registers) bug 'lost-update' run node-txn --consistency snapshot-isolation ;;
+        local-reads) bug 'G-single-realtime' run node-txn --set kind=txn-list-append ;;
+        tells-all-twice) in_own_lab bug 'send too much' run node-broadcast-cost ;;
+        node-broadcast-cost) in_own_lab count "$each" "$rounds" 0 holds run "$each" ;;
         # A flood leaves no evidence for a verdict, so the run is undecided.
         floods) count "$each" "$rounds" 2 'flood each other' run node-election --program "$bugs $each" ;;
         right-counter) count "$each" "$rounds" 0 holds run node-counter --program "$bugs $each" ;;

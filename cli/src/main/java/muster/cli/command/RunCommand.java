@@ -12,6 +12,7 @@ import muster.cli.flags.PodFlags;
 import muster.cli.flags.ProbeFlags;
 import muster.cli.flags.ProgramFlags;
 import muster.cli.flags.SteadinessFlags;
+import muster.cli.flags.WorkloadFlags;
 import muster.cli.run.BlastRadiusConfirmation;
 import muster.cli.run.DrillCommandRunner;
 import muster.cli.run.LabSession;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Parameters;
             "  muster run postgres-failover --site prod",
             "  muster run k3s-node-outage --site prod --probe wiki=https://wiki.home/",
             "  muster run node-election --program ./raft --nodes 3",
+            "  muster run node-txn --program ./txn --consistency read-committed",
             "  muster run ./my-drill.yaml -o json"
         })
 public final class RunCommand extends MusterCommand {
@@ -59,6 +61,9 @@ public final class RunCommand extends MusterCommand {
 
     @Mixin
     private ProgramFlags program = new ProgramFlags();
+
+    @Mixin
+    private WorkloadFlags workload = new WorkloadFlags();
 
     @Option(names = "--keep", description = "Keep the lab that this command started.")
     private boolean keep;
@@ -107,8 +112,8 @@ public final class RunCommand extends MusterCommand {
         if (site == null) {
             context().launcher().enterLab();
         }
-        SourcedDrill sourced =
-                steadiness.apply(context(), held(context().drills().find(drill)));
+        SourcedDrill sourced = steadiness.apply(
+                context(), held(workload.apply(context().drills().find(drill))));
         DrillCommandRunner drillRunner = new DrillCommandRunner(
                 context(), format.json(), new BlastRadiusConfirmation(context(), confirm), metrics, steadiness);
         Optional<StoreDriver> chosen = program.choose(context(), sourced.drill());

@@ -59,7 +59,11 @@ public final class LabFlags {
 
     /** Returns the requested lab; the drill's requirements determine everything else. */
     public LabSpec spec(Drill drill) {
-        LabSpec base = LabService.of(drill.store()).map(LabSpec::of).orElse(LabSpec.USUAL);
+        LabSpec base = drill.workload()
+                .usualNodes()
+                .map(LabSpec::ofNodes)
+                .or(() -> LabService.of(drill.store()).map(LabSpec::of))
+                .orElse(LabSpec.USUAL);
         LabSpec withDisks = injects(drill, DiskFull.class) ? base.with(DiskLimit.USUAL) : base;
         return spec(injects(drill, ClockJump.class) && base.postgres() > 0 ? withDisks.withClocks() : withDisks);
     }

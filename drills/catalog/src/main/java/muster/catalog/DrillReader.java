@@ -142,6 +142,29 @@ public final class DrillReader {
         return hidden;
     }
 
+    /**
+     * Returns a drill with another value in a field of its workload. The text changes too.
+     *
+     * @throws UserException if the file lacks that field, or the drill is not valid with this value
+     */
+    public static SourcedDrill withField(SourcedDrill sourced, String field, String value) {
+        return root(sourced)
+                .value("workload")
+                .flatMap(workload -> workload.value(field))
+                .filter(old -> old instanceof YamlNode.Scalar && value.matches("[\\w./%-]+"))
+                .flatMap(old -> {
+                    try {
+                        return replaced(sourced, old, value);
+                    } catch (UserException e) {
+                        throw UserException.usage(
+                                e.error(), Suggestion.of("give %s another value; the file is unchanged", field));
+                    }
+                })
+                .orElseThrow(() -> UserException.usage(
+                        CatalogError.FIELD_NOT_REPLACED.with(sourced.drill().name(), field, value),
+                        Suggestion.of("grep -A 1 ^workload: %s", sourced.path())));
+    }
+
     private static YamlNode root(SourcedDrill sourced) {
         return DeprecatedNames.replace(
                 YamlTree.read(sourced.text(), new YamlProblems()).orElseThrow());

@@ -20,7 +20,8 @@ import muster.nodes.program.NodeMessage;
 
 /**
  * One client of one node. A request's text is the type of a message, and its parameters are the names and the JSON values of the other
- * fields, in turn. An acknowledged outcome has the JSON of the reply's {@code value} or {@code messages}.
+ * fields, in turn. A second word of the text names the field of the reply whose JSON is the acknowledged value; without one, that
+ * is {@code value} or {@code messages}.
  */
 final class NodeSession implements Client {
     /** The errors after which a request did not, and never will, take effect. */
@@ -71,7 +72,7 @@ final class NodeSession implements Client {
     }
 
     private Outcome ask(Request request, Duration deadline) throws InterruptedException {
-        ObjectNode body = NodeMessage.body(request.text()).put("msg_id", ++lastId);
+        ObjectNode body = NodeMessage.body(request.text().split(" ", 2)[0]).put("msg_id", ++lastId);
         for (int i = 0; i < request.parameters().size(); i += 2) {
             body.set(
                     request.parameters().get(i),
@@ -100,11 +101,12 @@ final class NodeSession implements Client {
         }
     }
 
-    static Outcome outcome(String request, NodeMessage reply, String node) {
+    static Outcome outcome(String text, NodeMessage reply, String node) {
+        String[] words = text.split(" ", 2);
+        String request = words[0];
         if (reply.type().equals(request + "_ok")) {
-            JsonNode value = reply.body().has("value")
-                    ? reply.body().get("value")
-                    : reply.body().get("messages");
+            JsonNode value =
+                    reply.body().get(words.length > 1 ? words[1] : reply.body().has("value") ? "value" : "messages");
             return new Outcome.Acked(
                     value == null || value.isNull() ? null : value.toString(), new LogPosition(node, 0, 0));
         }

@@ -8,8 +8,10 @@ import java.util.stream.IntStream;
 import muster.nodes.reference.ClockNode;
 import muster.nodes.reference.Envelope;
 import muster.nodes.reference.GossipNode;
+import muster.nodes.reference.LocalNode;
 import muster.nodes.reference.ProtocolNode;
 import muster.nodes.reference.RaftNode;
+import muster.nodes.reference.SharedLogNode;
 
 /** The reference nodes, each with one mistake that a drill must find and name. */
 public final class PlantedBugs {
@@ -28,6 +30,22 @@ public final class PlantedBugs {
             Files.writeString(DISK, Files.readString(DISK).replaceAll("\"vote\":\"\\w+\"", "\"vote\":\"\""));
         }
         node(arguments[0]).run();
+    }
+
+    /** Sends each element of its own clients to every other node this often, and never again. */
+    private static ProtocolNode tellsAll(int copies) {
+        return new GossipNode(false) {
+            @Override
+            protected void receive(Envelope message) {
+                super.receive(message);
+                for (int copy = 0; copy < copies && message.type().equals("broadcast"); copy++) {
+                    peers().forEach(peer -> send(peer, "gossip", "elements", List.of(message.number("message"))));
+                }
+            }
+
+            @Override
+            protected void tick() {}
+        };
     }
 
     private static ProtocolNode node(String bug) throws IOException {
@@ -75,20 +93,7 @@ public final class PlantedBugs {
                         }
                     }
                 };
-            case "never-resends" ->
-                new GossipNode(false) {
-                    @Override
-                    protected void receive(Envelope message) {
-                        super.receive(message);
-                        if (message.type().equals("broadcast")) {
-                            peers().forEach(peer ->
-                                    send(peer, "gossip", "elements", List.of(message.number("message"))));
-                        }
-                    }
-
-                    @Override
-                    protected void tick() {}
-                };
+            case "never-resends" -> tellsAll(1);
             case "mod-n" ->
                 new ProtocolNode() {
                     @Override
@@ -103,6 +108,43 @@ public final class PlantedBugs {
                 new ClockNode() {
                     @Override
                     protected void observe(long received) {}
+                };
+            case "echoes-first" ->
+                new ProtocolNode() {
+                    private String first = "";
+
+                    @Override
+                    protected void receive(Envelope message) {
+                        first = first.isEmpty() ? message.text("echo") : first;
+                        reply(message, "echo", first);
+                    }
+                };
+            case "counts-in-memory" ->
+                new LocalNode() {
+                    @Override
+                    protected String prefix() {
+                        return id;
+                    }
+                };
+            case "tells-all-twice" -> tellsAll(2);
+            case "own-offsets", "own-registers" ->
+                new SharedLogNode() {
+                    @Override
+                    protected void receive(Envelope message) {
+                        serve(message);
+                    }
+                };
+            case "local-reads" ->
+                new SharedLogNode() {
+                    @Override
+                    protected void receive(Envelope message) {
+                        if (message.type().equals("txn")
+                                && message.list("txn").stream().allMatch(step -> ((List<?>) step).contains("r"))) {
+                            serve(message);
+                        } else {
+                            super.receive(message);
+                        }
+                    }
                 };
             case "right-counter" -> new ServiceCounter(true, true);
             case "stale-counter" -> new ServiceCounter(true, false);

@@ -11,11 +11,16 @@ import muster.workloads.mistake.LeaseLock;
 import muster.workloads.mistake.RetriedTransfers;
 import muster.workloads.mistake.RetryStorm;
 import muster.workloads.mistake.TwoServerTransfers;
+import muster.workloads.node.NodeBroadcastCost;
 import muster.workloads.node.NodeClock;
 import muster.workloads.node.NodeCounter;
+import muster.workloads.node.NodeEcho;
 import muster.workloads.node.NodeElection;
+import muster.workloads.node.NodeKafka;
 import muster.workloads.node.NodeRegisters;
 import muster.workloads.node.NodeSet;
+import muster.workloads.node.NodeTransactions;
+import muster.workloads.node.NodeUniqueIds;
 
 /** The list of all workloads with a client program. */
 public final class Workloads {
@@ -35,6 +40,12 @@ public final class Workloads {
             NodeSet.GROW_ONLY,
             NodeCounter.GROW_ONLY,
             NodeCounter.SIGNED,
+            NodeEcho.DEFINITION,
+            NodeUniqueIds.DEFINITION,
+            NodeBroadcastCost.DEFINITION,
+            NodeKafka.DEFINITION,
+            NodeTransactions.REGISTERS,
+            NodeTransactions.LISTS,
             ReadAfterWrite.SKEWED_CLOCKS,
             ReadAfterWrite.QUORUM_READS,
             ConcurrentWrites.DEFINITION,

@@ -8,6 +8,7 @@ public enum CatalogError implements ErrorTemplate {
     DRILLS_UNREADABLE("{path}: the folder of drills cannot be read"),
     FILE_TOO_LARGE("{file}: the file is larger than the {limit} bytes that a drill may have"),
     FILE_UNREADABLE("{file}: the file cannot be read: {reason}"),
+    FIELD_NOT_REPLACED("the workload of {drill} has no field {field} that could be \"{value}\""),
     HOLD_NOT_REPLACED("{file} has no fault whose time can be replaced"),
     TWO_DRILL_FILES("{file} and {other} are both the drill {name}"),
     INVALID_DRILL("{problems}"),

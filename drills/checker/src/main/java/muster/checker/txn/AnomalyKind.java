@@ -7,6 +7,7 @@ import static muster.checker.txn.ConsistencyLevel.SNAPSHOT_ISOLATION;
 import static muster.checker.txn.ConsistencyLevel.STRICT_SERIALIZABLE;
 
 import java.util.List;
+import java.util.Locale;
 
 /** The anomalies of transactions under Adya's and Elle's names, the gravest first. */
 public enum AnomalyKind {
@@ -41,6 +42,11 @@ public enum AnomalyKind {
 
     public String id() {
         return id;
+    }
+
+    /** Returns the kind with this {@link #id}. */
+    public static AnomalyKind named(String id) {
+        return valueOf(id.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     /** What happened, as a clause. */

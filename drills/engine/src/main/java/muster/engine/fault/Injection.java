@@ -2,6 +2,7 @@ package muster.engine.fault;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import muster.engine.call.Interval;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * recovered. It does so whatever failed before, and an interrupt does not stop it.
  */
 public final class Injection implements AutoCloseable {
+
+    private static final int MOST_IN_TURN = 7;
 
     private final InjectionContext injectionContext;
     private final NodeFault fault;
@@ -120,8 +123,22 @@ public final class Injection implements AutoCloseable {
                     },
                     injection.faultRecovery));
         }
-        InjectionProtocol.STANDARD.open(parts);
+        InjectionProtocol.STANDARD.open(parts, manyNodes(injections));
         return injections;
+    }
+
+    /** True for more faults than a cluster of servers has members, if they have a node each and need nothing but that node. */
+    private static boolean manyNodes(Collection<Injection> all) {
+        return all.size() > MOST_IN_TURN
+                && all.stream()
+                                .map(Injection::nodeFault)
+                                .filter(each -> each.order() == null
+                                        && !each.byHand()
+                                        && each.unreachableFor().isZero())
+                                .map(each -> each.member().node())
+                                .distinct()
+                                .count()
+                        == all.size();
     }
 
     /** The fault and its node. */
@@ -242,6 +259,11 @@ public final class Injection implements AutoCloseable {
 
     /** Closes and removes all, from the top of the stack, even if one fails. Then throws the last failure. */
     public static void closeAll(Deque<Injection> open) {
+        if (manyNodes(open)) {
+            List<Injection> all = List.copyOf(open);
+            open.clear();
+            ConcurrentTurns.take(all, Injection::close);
+        }
         RuntimeException failure = null;
         while (!open.isEmpty()) {
             try {

@@ -58,10 +58,22 @@ final class InjectionProtocol {
      * @throws RuntimeException the exception of the failed phase
      */
     void open(List<Part> parts) throws InterruptedException {
+        open(parts, false);
+    }
+
+    /** @param concurrently true to run each phase but the first on several nodes at a time */
+    void open(List<Part> parts, boolean concurrently) throws InterruptedException {
         Deque<Closer> begun = new ArrayDeque<>();
         boolean open = false;
         try {
             for (InjectPhase stage : injectPhases) {
+                if (concurrently && stage != injectPhases.getFirst()) {
+                    ConcurrentTurns.take(parts, part -> part.opener().perform(stage));
+                    if (Thread.interrupted()) {
+                        throw new InterruptedException();
+                    }
+                    continue;
+                }
                 for (Part part : parts) {
                     part.opener().perform(stage);
                     if (stage == injectPhases.getFirst()) {

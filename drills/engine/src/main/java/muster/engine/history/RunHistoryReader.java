@@ -3,6 +3,7 @@ package muster.engine.history;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -14,6 +15,7 @@ import muster.checker.history.HistoryFormat;
 import muster.checker.history.HistoryProblem;
 import muster.checker.history.RecordedHistory;
 import muster.checker.history.ValueTable;
+import muster.checker.read.HistoryParser;
 import muster.checker.search.IndexSort;
 import muster.engine.call.Balances;
 import muster.engine.call.Operation;
@@ -35,7 +37,27 @@ public final class RunHistoryReader {
     private final IntColumn lines = new IntColumn();
     private final IntColumn endLines = new IntColumn();
 
+    /** True if the transactions are those of several variants, each with keys of its own. */
+    private boolean variants;
+
     private RunHistoryReader() {}
+
+    /** Converts calls that are in the order of sending. The id of each stands for its lines. */
+    public static RecordedHistory of(List<Operation> calls) {
+        RunHistoryReader reader = new RunHistoryReader();
+        for (Operation call : calls) {
+            int id = Math.toIntExact(call.id());
+            reader.lines.set(id, id);
+            reader.endLines.set(id, id);
+        }
+        reader.add(OperationList.of(calls));
+        return reader.history;
+    }
+
+    /** True for a function whose value is the JSON of a transaction in Elle's notation. */
+    private static boolean isTransaction(Operation op) {
+        return op.name().equals("txn") || op.name().equals("final-txn");
+    }
 
     /**
      * Reads a history.
@@ -49,10 +71,14 @@ public final class RunHistoryReader {
         RunHistoryReader reader = new RunHistoryReader();
         int lines = reader.findLines(file) + (recorded.torn() ? 1 : 0);
         OperationList all = recorded.ops();
-        OperationList calls = all.where(index -> !all.kind(index).local());
+        OperationList transactions =
+                all.where(index -> all.kind(index) == Operation.Kind.FUNCTION && isTransaction(all.get(index)));
+        reader.variants = transactions.stream().map(Operation::key).distinct().count() > 1;
+        OperationList calls =
+                transactions.isEmpty() ? all.where(index -> !all.kind(index).local()) : transactions;
         reader.add(calls.sorted(calls::sentNanos));
         reader.history.skipLines(lines - reader.history.counts().clients());
-        if (calls.size() < all.size()) {
+        if (transactions.isEmpty() && calls.size() < all.size()) {
             reader.history.note(
                     "Local reads may be stale, and were left out: %d.".formatted(all.size() - calls.size()));
         }
@@ -100,7 +126,7 @@ public final class RunHistoryReader {
             int endLine = endLines.get(Math.toIntExact(calls.id(index)));
             if (calls.acknowledged(index)) {
                 history.complete(index, CallStatus.OK, result(calls.get(index), history.type(index), endLine), endLine);
-            } else if (endLine != 0) {
+            } else if (endLine != 0 || calls.refused(index)) {
                 history.complete(
                         index, calls.refused(index) ? CallStatus.FAILED : CallStatus.UNKNOWN, ValueTable.NIL, endLine);
             }
@@ -118,6 +144,9 @@ public final class RunHistoryReader {
                             () -> HistoryProblem.WRONG_VALUE.at(line, "transfer", "from>to:amount", op.argument()));
             Object fields = Map.of("from", transfer.from(), "to", transfer.to(), "amount", transfer.amount());
             history.invoke(process, CallType.TRANSFER, ValueTable.NIL, values.code(fields), line);
+        } else if (op.kind() == Operation.Kind.FUNCTION && isTransaction(op)) {
+            history.invoke(
+                    process, CallType.MULTI_KEY, values.code(variants ? op.key() : null), steps(op.argument()), line);
         } else if (!op.kind().onRegister()) {
             throw HistoryProblem.UNKNOWN_FUNCTION.at(line, op.name());
         } else if (onlyRead || !op.mutates()) {
@@ -131,6 +160,9 @@ public final class RunHistoryReader {
     }
 
     private int result(Operation op, CallType type, int line) {
+        if (type == CallType.MULTI_KEY) {
+            return steps(value(op.settled()));
+        }
         String value = type == CallType.READ ? value(op.settled()) : null;
         if (op.kind() != Operation.Kind.SNAPSHOT) {
             return values.code(value);
@@ -139,6 +171,10 @@ public final class RunHistoryReader {
                 .orElseThrow(
                         () -> HistoryProblem.WRONG_VALUE.at(line, "read", "balances", values.text(values.code(value))))
                 .accounts());
+    }
+
+    private int steps(@Nullable String json) {
+        return json == null ? ValueTable.NIL : HistoryParser.value(json, values);
     }
 
     private static @Nullable String value(Outcome outcome) {

@@ -125,11 +125,10 @@ public final class Planner {
             requireHealthy(view, drill.kind());
         }
         List<Plan.PlannedFault> faults = new ArrayList<>();
-        drill.injects()
-                .forEach(inject -> nodeFault(
-                        inject, new TargetResolver(site.members(), drill.onProgram()), view, faults, new HashSet<>()));
-        new SeveredLinks(new TargetResolver(site.members(), drill.onProgram()), view, drill).refuse();
-        String nodes = site.members().size() == 1 ? "1 node" : site.members().size() + " nodes";
+        TargetResolver targets = new TargetResolver(site.members(), drill.onProgram());
+drill.injects().stream().filter(inject -> !targets.hasNoLink(inject)).forEach(inject -> nodeFault(inject, targets, view, faults, new HashSet<>()));
+if (site.members().size() > 1) { new SeveredLinks(targets, view, drill).refuse(); }
+        String nodes = site.members().size() == 1 ? "1 node, without faults of links" : site.members().size() + " nodes";
         String text = drill.onProgram()
                 ? "the program starts anew on " + nodes
                 : "the impact on the %s is not predicted".formatted(nodes);

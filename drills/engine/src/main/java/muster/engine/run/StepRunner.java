@@ -152,7 +152,8 @@ final class StepRunner {
                     }
                 }
                 case Step.Provoke provoke -> provoke(place, provoke.length());
-                case Step.Inject inject -> inject(place, inject);
+                case Step.Inject inject when targets().hasNoLink(inject) -> play(inject.steps(), 1, place + ".");
+case Step.Inject inject -> inject(place, inject);
                 case Step.Perform action -> {
                     requireReadyAtFirst(place);
                     actionRunner.perform(place, action, hit);
@@ -225,7 +226,7 @@ final class StepRunner {
         requireReadyAtFirst(place);
         LeadershipView view = inspect();
         actionRunner.faultBegins(view);
-        TargetResolver targets = new TargetResolver(injectionContext.site().members(), program != null);
+        TargetResolver targets = targets();
         List<Member> members = targets.resolve(inject.target(), view);
 
         String names = String.join(", ", members.stream().map(Member::name).toList());
@@ -371,7 +372,9 @@ final class StepRunner {
         }
     }
 
-    private void note(Event event) {
+    private TargetResolver targets() { return new TargetResolver(injectionContext.site().members(), program != null); }
+
+private void note(Event event) {
         injectionContext.journal().accept(event);
     }
 

@@ -71,6 +71,11 @@ public interface Workload {
         return true;
     }
 
+    /** How many nodes a new lab gives its program, unless the user says; empty for the usual number. */
+    default Optional<Integer> usualNodes() {
+        return Optional.empty();
+    }
+
     /** True if its checks need a program that shows its leader. Without one, the run injects no further fault. */
     default boolean needsLeader() {
         return false;

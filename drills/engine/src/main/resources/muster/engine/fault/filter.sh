@@ -313,6 +313,8 @@ case $verb in
         path=
         if [ "$side" != clients ]; then
             timeout_seconds=1
+            # A delay has cut off no peer, and trying all of them from each of 25 nodes starts 1800 processes.
+            [ -z "$delay" ] || [ -z "${MUSTER_DATAGRAMS:-}" ] || set -- "$1"
             outcomes=$(try_peers "$@")
             # One reachable peer is enough: the others may have filters of their own that are removed later.
             if [ -z "$(peers_with heard)" ]; then

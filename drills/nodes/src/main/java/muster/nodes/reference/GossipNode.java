@@ -67,10 +67,14 @@ public class GossipNode extends ProtocolNode {
             return;
         }
         roundDue = now() + ROUND_MILLIS;
-        // The next node in the ring keeps all connected; a random one makes it fast, and finds a way round a cut.
-        String next = nodes.get((nodes.indexOf(id) + 1) % nodes.size());
-        String random = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
-        Stream.of(next, random).distinct().filter(peer -> !peer.equals(id)).forEach(this::gossip);
+        partners().distinct().filter(peer -> !peer.equals(id)).forEach(this::gossip);
+    }
+
+    /** The next node in the ring keeps all connected; a random one makes it fast, and finds a way round a cut. */
+    protected Stream<String> partners() {
+        return Stream.of(
+                nodes.get((nodes.indexOf(id) + 1) % nodes.size()),
+                nodes.get(ThreadLocalRandom.current().nextInt(nodes.size())));
     }
 
     protected void gossip(String peer) {

@@ -14,6 +14,9 @@ public final class ReferenceNodes {
                     case "election", "durable-election", "lin-kv" -> "raft";
                     case "broadcast", "g-set" -> "gossip";
                     case "g-counter", "pn-counter" -> "counter";
+                    case "echo", "unique-ids" -> "local";
+                    case "broadcast-cost" -> "star";
+                    case "kafka", "txn-rw-register", "txn-list-append" -> "shared-log";
                     case "clock", "ring" -> workload;
                     case "skewed-clocks", "quorum-reads", "concurrent-writes", "shopping-cart", "failure-detector" ->
                         "dynamo";
@@ -26,6 +29,9 @@ public final class ReferenceNodes {
             case "raft" -> new RaftNode();
             case "gossip" -> new GossipNode(false);
             case "counter" -> new GossipNode(true);
+            case "local" -> new LocalNode();
+            case "star" -> new StarNode();
+            case "shared-log" -> new SharedLogNode();
             case "clock" -> new ClockNode();
             case "ring" -> new RingNode();
             case "dynamo" -> new DynamoNode();

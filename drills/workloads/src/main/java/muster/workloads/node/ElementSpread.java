@@ -5,20 +5,57 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import muster.engine.call.Interval;
 import muster.engine.call.Operation;
 import muster.engine.check.Quantities;
+import muster.engine.check.node.FaultPeriod;
+import muster.engine.evidence.Evidence;
 
 /**
  * How long the elements of a set took from their request until every node had them. Only reads show that, so each time lies between the
  * last read that missed the element, which is Maelstrom's stable latency, and the first one on each node that had it.
  *
- * @param median the time of the median element, as an interval
- * @param longest the time of the slowest element, as an interval
+ * @param medianNanos the time of the median element, as an interval
+ * @param longestNanos the time of the slowest element, as an interval
  */
-record ElementSpread(String median, String longest) {
+record ElementSpread(Interval medianNanos, Interval longestNanos) {
+    String median() {
+        return Quantities.between(medianNanos.fromNanos(), medianNanos.toNanos());
+    }
+
+    String longest() {
+        return Quantities.between(longestNanos.fromNanos(), longestNanos.toNanos());
+    }
 
     private record Read(Operation call, Set<String> elements) {}
+
+    /** Measures a run. If it delays all links, only the elements that spread under that delay count. */
+    static Optional<ElementSpread> of(Evidence evidence, String adds) {
+        Interval time = allDelayed(evidence).orElseGet(() -> new Interval(0, Long.MAX_VALUE));
+        return of(
+                NodeWorkload.calls(evidence, adds).stream()
+                        .filter(add -> time.fromNanos() <= add.sentNanos() && add.sentNanos() <= time.toNanos())
+                        .toList(),
+                NodeSet.reads(evidence));
+    }
+
+    /** The time in which the messages of every node were delayed, if the run has that fault and no other. */
+    static Optional<Interval> allDelayed(Evidence evidence) {
+        List<FaultPeriod> faults = FaultPeriod.of(evidence);
+        if (faults.size() != 1
+                || !faults.getFirst().fault().equals("delay")
+                || faults.getFirst().members().size()
+                        < evidence.facts().members().size()) {
+            return Optional.empty();
+        }
+        long from = evidence.faults().stream()
+                .flatMap(fault -> Stream.ofNullable(fault.injected()))
+                .mapToLong(Interval::toNanos)
+                .max()
+                .orElseThrow();
+        return Optional.of(new Interval(from, faults.getFirst().untilNanos()));
+    }
 
     /**
      * Measures the acknowledged elements that every node had in the end; empty if there are none.
@@ -41,8 +78,8 @@ record ElementSpread(String median, String longest) {
         long[] most = times.stream().mapToLong(Interval::toNanos).sorted().toArray();
         int middle = times.size() / 2;
         int last = times.size() - 1;
-        return Optional.of(new ElementSpread(
-                Quantities.between(least[middle], most[middle]), Quantities.between(least[last], most[last])));
+        return Optional.of(
+                new ElementSpread(new Interval(least[middle], most[middle]), new Interval(least[last], most[last])));
     }
 
     private static Optional<Interval> untilEverywhere(Operation add, Collection<List<Read>> byNode) {

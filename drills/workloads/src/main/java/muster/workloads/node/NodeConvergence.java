@@ -27,9 +27,6 @@ final class NodeConvergence {
 
     static final String FINAL_READ = "final-read";
 
-    /** How long a node gets to answer its last read, as in Maelstrom. */
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
-
     private static final Duration POLL = Duration.ofMillis(250);
 
     /** The faults after which every message still arrives. */
@@ -42,6 +39,17 @@ final class NodeConvergence {
      * only now and then, or only because it was asked.
      */
     static void readFinally(ProgramContext context) throws InterruptedException {
+        afterQuiet(context, caller -> {
+            long giveUp = context.nowNanos() + NodeWorkload.ANSWER_LIMIT.toNanos();
+            while (caller.within(NodeWorkload.ANSWER_LIMIT).call(FINAL_READ).outcome() instanceof Outcome.Refused
+                    && context.nowNanos() < giveUp) {
+                Thread.sleep(POLL);
+            }
+        });
+    }
+
+    /** Waits without a request, and then runs one iteration on each node. */
+    static void afterQuiet(ProgramContext context, NodeWorkload.Iteration iteration) throws InterruptedException {
         long readAt = context.nowNanos() + QUIET.toNanos();
         while (context.nowNanos() < readAt) {
             if (context.hopeless()) {
@@ -49,12 +57,7 @@ final class NodeConvergence {
             }
             Thread.sleep(POLL);
         }
-        NodeWorkload.onEachNode(context, caller -> {
-            while (caller.within(ANSWER_LIMIT).call(FINAL_READ).outcome() instanceof Outcome.Refused
-                    && context.nowNanos() < readAt + ANSWER_LIMIT.toNanos()) {
-                Thread.sleep(POLL);
-            }
-        });
+        NodeWorkload.onEachNode(context, iteration);
     }
 
     /** Returns the last answered final read of each node. */
@@ -175,20 +178,23 @@ final class NodeConvergence {
                         .toList());
     }
 
+    static String perRequest(Evidence evidence, NodeTrace trace) {
+        return String.format(Locale.ROOT, "%.1f", messagesPerRequest(evidence, trace));
+    }
+
     /** As Maelstrom counts: a service's reply is a message too. */
-    private static String perRequest(Evidence evidence, NodeTrace trace) {
+    static double messagesPerRequest(Evidence evidence, NodeTrace trace) {
         Set<String> nodes = Set.copyOf(trace.nodes());
         long messages = trace.of(NodeEvent.Sent.class)
                 .mapToLong(sent -> nodes.contains(sent.to()) ? 1 : 2)
                 .sum();
-        return String.format(
-                Locale.ROOT, "%.1f", (double) messages / Math.max(1, requests(evidence, trace.knownUntilNanos())));
+        return (double) messages / Math.max(1, requests(evidence, trace.knownUntilNanos()));
     }
 
     private static long requests(Evidence evidence, long untilNanos) {
         return evidence.ops().stream()
                 .filter(op -> op.sentNanos() <= untilNanos)
-                .filter(op -> !op.name().equals(FINAL_READ) && !op.name().equals("topology"))
+                .filter(op -> !op.name().startsWith("final-") && !op.name().equals("topology"))
                 .count();
     }
 }

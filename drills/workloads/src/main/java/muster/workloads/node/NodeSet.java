@@ -21,7 +21,6 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.FaultPeriod;
 import muster.engine.check.node.NodeTrace;
-import muster.engine.command.ForeignText;
 import muster.engine.evidence.Evidence;
 import muster.engine.json.Json;
 import muster.engine.workload.Caller;
@@ -116,6 +115,12 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
         NodeConvergence.readFinally(context);
     }
 
+    static List<Operation> reads(Evidence evidence) {
+        return evidence.ops().stream()
+                .filter(op -> op.name().endsWith("read") && op.outcome().acknowledged())
+                .toList();
+    }
+
     /** Go writes an empty list as null. */
     static Set<String> elements(Operation read) {
         return Stream.of(read.result().orElse("").replaceAll("^\\[|]$", "").split(","))
@@ -145,7 +150,7 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
         public Optional<CheckFigures> counts(Evidence evidence) {
             return Optional.of(NodeConvergence.figures(
                     evidence,
-                    ElementSpread.of(NodeWorkload.calls(evidence, adds), reads(evidence))
+                    ElementSpread.of(evidence, adds)
                             .map(spread -> List.of(
                                     CheckFigures.row("until an element is on every node, median", spread.median()),
                                     CheckFigures.row("until an element is on every node, longest", spread.longest())))
@@ -165,12 +170,11 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
             Optional<String> invented =
                     seen.stream().filter(element -> !possible.contains(element)).findFirst();
             if (invented.isPresent()) {
-                String shown = ForeignText.line(
-                        invented.get().substring(0, Math.min(40, invented.get().length())));
+
                 return new Verdict.Broken(
                         "an unknown element",
                         "A read has the element %s, which no client added. Answer with a list of the integers."
-                                .formatted(shown),
+                                .formatted(NodeWorkload.brief(invented.get())),
                         List.of());
             }
             if (seen.isEmpty()) {
@@ -208,19 +212,14 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
                                 .toList());
             }
             String elements = Quantities.count(due.size(), "element");
-            return ElementSpread.of(added, reads)
+            return ElementSpread.of(evidence, adds)
                     .map(spread -> NodeConvergence.agreed(
                             evidence,
                             "%s, everywhere after %s (median)".formatted(elements, spread.median()),
                             "All %s reached every node: half of them within %s, the slowest after %s."
                                     .formatted(elements, spread.median(), spread.longest())))
-                    .orElseThrow();
-        }
-
-        private static List<Operation> reads(Evidence evidence) {
-            return evidence.ops().stream()
-                    .filter(op -> op.name().endsWith("read") && op.outcome().acknowledged())
-                    .toList();
+                    .orElseGet(
+                            () -> new Verdict.Undecided(elements, "No element was added while the links were slow."));
         }
 
         private static String advice(Evidence evidence, List<Operation> lost, Map<String, Set<String>> last) {

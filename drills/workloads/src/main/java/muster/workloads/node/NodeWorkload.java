@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -17,6 +18,7 @@ import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
 import muster.engine.check.node.NodeTrace;
 import muster.engine.cluster.Request;
+import muster.engine.command.ForeignText;
 import muster.engine.evidence.Evidence;
 import muster.engine.member.StoreKind;
 import muster.engine.workload.Binding;
@@ -30,12 +32,20 @@ public interface NodeWorkload extends Workload {
     /** The most clients that a drill may ask for. Each node has at least one. */
     int MOST_CLIENTS = 64;
 
+    /** How long Maelstrom's clients wait for an answer. */
+    Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+
     /** Its own checks, the one that says most first. */
     List<WorkloadCheck> ownChecks();
 
     /** Returns the names of a request's fields, in the order of the values of a call. */
     default List<String> fields(String function) {
         return List.of();
+    }
+
+    /** The field of the reply that has the result, for each type of request where that is not {@code value} or {@code messages}. */
+    default Map<String, String> resultFields() {
+        return Map.of();
     }
 
     @Override
@@ -45,8 +55,10 @@ public interface NodeWorkload extends Workload {
 
     @Override
     default Map<String, Binding> bindings() {
-        Binding binding =
-                (_, function, values) -> request(function.replaceFirst("^final-", ""), fields(function), values);
+        Binding binding = (_, function, values) -> {
+            String type = function.replaceFirst("^final-", "");
+            return request((type + " " + resultFields().getOrDefault(type, "")).strip(), fields(type), values);
+        };
         return Map.of(StoreKind.NODES.id(), binding, StoreKind.RAFT_NODES.id(), binding);
     }
 
@@ -112,6 +124,11 @@ public interface NodeWorkload extends Workload {
                 .toList());
     }
 
+    /** The verdict on a program that acknowledged no call of a function. */
+    static Verdict noneAcknowledged(Evidence evidence, String function) {
+        return noneAcknowledged(evidence, calls(evidence, function), function);
+    }
+
     /** The verdict on a program that acknowledged none of these calls, with its most frequent answer. */
     static Verdict noneAcknowledged(Evidence evidence, List<Operation> calls, String function) {
         if (calls.isEmpty() || IncompleteRun.why(evidence).isPresent()) {
@@ -121,13 +138,7 @@ public interface NodeWorkload extends Workload {
         String answer = Collections.max(
                         calls.stream()
                                 .collect(Collectors.groupingBy(
-                                        call -> switch (call.outcome()) {
-                                            case Outcome.Refused refused -> refused.why();
-                                            case Outcome.Unknown unknown -> unknown.why();
-                                            case Outcome.Acked _, Outcome.AckedLocally _ -> "";
-                                        },
-                                        TreeMap::new,
-                                        Collectors.counting()))
+                                        NodeWorkload::answer, TreeMap::new, Collectors.counting()))
                                 .entrySet(),
                         Map.Entry.comparingByValue())
                 .getKey();
@@ -136,6 +147,49 @@ public interface NodeWorkload extends Workload {
                 "No %s was acknowledged; most ended with \"%s\". Answer each with %s_ok and in_reply_to."
                         .formatted(function, answer, function),
                 List.of());
+    }
+
+    /** Returns the start of a text that a program has sent. */
+    static String brief(String text) {
+        return ForeignText.line(text.length() <= 60 ? text : text.substring(0, 57) + "...");
+    }
+
+    /** Returns a broken verdict whose witness is some calls with their answers. */
+    static Verdict broken(String measured, String why, Operation... calls) {
+        return new Verdict.Broken(
+                measured,
+                why,
+                Stream.of(calls)
+                        .distinct()
+                        .map(call -> "call %d to %s: %s -> %s"
+                                .formatted(
+                                        call.id(),
+                                        call.endpoint(),
+                                        brief(call.name() + " " + Objects.requireNonNullElse(call.argument(), ""))
+                                                .strip(),
+                                        brief(answer(call))))
+                        .toList());
+    }
+
+    /** Returns the result of a call, or why it has none. */
+    static String answer(Operation call) {
+        return switch (call.outcome()) {
+            case Outcome.Refused refused -> refused.why();
+            case Outcome.Unknown unknown -> unknown.why();
+            case Outcome.Acked _, Outcome.AckedLocally _ -> call.result().orElse("nothing");
+        };
+    }
+
+    /** The verdict on calls that show no mistake: it holds if the run was complete. */
+    static Verdict held(Evidence evidence, String measured, String why) {
+        return new NodeTrace(evidence).unlessFailed(IncompleteRun.judged(evidence, new Verdict.Holds(measured, why)));
+    }
+
+    /** Returns the acknowledged calls of one function, in the order of sending. */
+    static List<Operation> acknowledged(Evidence evidence, String function) {
+        return calls(evidence, function).stream()
+                .filter(call -> call.outcome().acknowledged())
+                .toList();
     }
 
     /** Returns the calls of one function, in the order of sending. */
