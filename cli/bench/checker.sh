@@ -1,62 +1,101 @@
 #!/bin/sh
-# Measures the checker of `muster check`, and another one on the same files. All times are milliseconds of processor time.
+# Measures `muster check` as a whole process, with its start and the reading: wall time and peak memory, as the median of RUNS (default: 5).
+# Needs GNU time.
 #
-#   checker.sh [PEER [FILE...]]
+#   checker.sh registers PEER [FILE...]     beside another checker; the FILEs are recorded histories, such as Porcupine's etcd logs
+#   checker.sh transactions [SIZE]          SIZE transactions (default: 100000), and ten times as many
 #
-# PEER is a program, or "none". It is called as `PEER SECONDS FILE...` with logs of a register in Porcupine's format, and may take SECONDS for
-# each. It prints one line: a word with one letter for each file (h holds, b broken, u undecided), and the milliseconds that deciding them
-# took, without reading. The FILEs are recorded histories, such as Porcupine's etcd logs. SIZES replaces the lengths of the long histories.
+# PEER is a program that is called as `PEER FILE...` with logs of a register in Porcupine's format. Like Muster, it exits with 0 if all are
+# linearizable, and with 1 if one is not. Each checker gets LIMIT seconds (default: 60), and the peer MEMORY gigabytes (default: 8).
 set -eu
 
 home=$(cd -P -- "$(dirname -- "$0")/../.." && pwd -P)
-. "$home/cli/launcher/jdk.sh"
-. "$home/cli/bench/classes.sh"
-peer=${1:-none}
-[ $# -eq 0 ] || shift
+java_home='' class_path=''
+# shellcheck source=/dev/null
+for part in launcher/jdk bench/classes; do . "$home/cli/$part.sh"; done
 scratch=$(mktemp -d "${TMPDIR:-/var/tmp}/checker.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
 classes drills/checker
+limit=${LIMIT:-60} history=$scratch/history
 
-benchmark() {
-    "$java_home/bin/java" -Xmx4g -XX:+UseSerialGC -cp "$class_path" muster.checker.verdict.CheckerBenchmark "$@"
-}
-
-# measure NAME BATCHES PEER FILE...: prints one row, and fails if the two checkers contradict each other.
+# measure COMMAND...: prints "SECONDS MEGABYTES VERDICT" of the median run. A run without a verdict is not repeated.
 measure() {
-    name=$1 batches=$2 other=$3
-    shift 3
-    ours=$(benchmark measure "$batches" "$@")
-    theirs='- -'
-    [ "$other" = none ] || theirs=$("$other" 10 "$@")
-    echo "$ours $theirs" | awk -v name="$name" '
-        function count(word, letter) { return gsub(letter, "", word) }
-        function sum(word) { return word == "-" ? word : count(word, "h") "/" count(word, "b") "/" count(word, "u") }
-        {
-            ratio = $9 == "-" ? "-" : sprintf("%s%.2g", $8 ~ /u/ ? "<" : "", $5 / $9)
-            printf "%-32s %8s %6s %5s %8s %8s %5s %5s %8s %8s %8s\n", name, sum($1), $2, $3, $4, $5, $6, $7, sum($8), $9, ratio
-            for (i = 1; i <= length($1); i++) if (substr($1, i, 1) substr($8, i, 1) ~ /hb|bh/) { print "verdicts differ: file " i; exit 1 }
-        }'
+    for _ in $(seq "${RUNS:-5}"); do
+        begin=$(date +%s%N) code=0
+        /usr/bin/time -q -f %M -o "$scratch/memory" timeout "$limit" "$@" >"$scratch/output" 2>&1 || code=$?
+        case $code in
+            0) verdict=holds ;;
+            1) verdict=broken ;;
+            124) verdict=timeout ;;
+            *) verdict=exit-$code && head -n 2 "$scratch/output" >&2 ;;
+        esac
+        echo "$(($(date +%s%N) - begin)) $(cat "$scratch/memory") $verdict"
+        [ "$code" -le 1 ] || break
+    done | sort -n | awk '{ row[NR] = sprintf("%.3f %d %s", $1 / 1e9, $2 / 1024, $3) } END { print row[int((NR + 1) / 2)] }'
 }
 
-# simulated NAME BATCHES PEER OPERATIONS CLIENTS VALUES UNKNOWN valid|stale; 0 values means unique ones.
-simulated() {
-    benchmark write "$scratch/history.log" "$4" "$5" "$6" "$7" "$8"
-    measure "$1" "$2" "$3" "$scratch/history.log"
+ours() { measure "$home/muster" check --timeout "${limit}s" "$@"; }
+
+simulate() {
+    class=$1
+    shift
+    "$java_home/bin/java" -cp "$class_path" "muster.checker.verdict.$class" "$history" "$@"
 }
 
-echo 'h/b/u: hold, broken, undecided. cold and explain include the witness; warm is the verdict alone. ratio: explain / peer.'
-echo 'held: MB of heap after reading. alloc: MB allocated while deciding.'
-printf '%-32s %8s %6s %5s %8s %8s %5s %5s %8s %8s %8s\n' history h/b/u read cold warm explain held alloc h/b/u peer ratio
-[ $# -eq 0 ] || measure "$# recorded files" 8 "$peer" "$@"
-simulated '1000, 20 clients' 3 "$peer" 1000 20 0 0 valid
-simulated '1000, 20 clients, 5 values' 3 "$peer" 1000 20 5 0 valid
-simulated '100000, stale' 3 "$peer" 100000 5 0 0 stale
-simulated '100000, stale, 5 values' 3 "$peer" 100000 5 5 0 stale
-simulated '6000, 29 unknown, stale' 3 "$peer" 6000 8 0 29 stale
-simulated '6000, 29 unknown, 5 values' 3 "$peer" 6000 8 5 29 valid
-for size in ${SIZES-10000 100000 1000000 10000000}; do
-    simulated "$size, 200 clients, 2% unknown" 2 none "$size" 200 0 $((size / 50)) valid
-    simulated "$size, 5 clients, 5 values" 2 none "$size" 5 5 0 valid
-done
-echo 'The checks of a drill on a million calls, with the options of its JVM:'
-"$java_home/bin/java" @"$home/cli/launcher/jvm.options" -cp "$class_path" muster.engine.check.ChecksThroughput
+# row NAME MEASURED MEASURED: prints both with the ratio of their times, and fails if their verdicts contradict each other.
+row() {
+    echo "$2 $3" | awk -v name="$1" '{
+        printf "%-36s %7s s %5s MB %-8s %7s s %5s MB %-8s %s%.2f\n", name, $1, $2, $3, $4, $5, $6, $6 ~ /holds|broken/ ? "" : "<", $1 / $4
+        exit $3 $6 ~ /holdsbroken|brokenholds/
+    }'
+}
+
+beside_peer() {
+    name=$1
+    shift
+    row "$name" "$(ours "$@")" "$(measure prlimit --data="$((${MEMORY:-8} << 30))" "$peer" "$@")"
+}
+
+# register NAME OPERATIONS CLIENTS VALUES UNKNOWN valid|stale; 0 values means unique ones.
+register() {
+    name=$1
+    shift
+    simulate SimulatedRegister "$@"
+    beside_peer "$name" "$history"
+}
+
+# transactions MODEL LEVEL SIZE: a history that keeps the level and no stronger one, so that it has anomalies to find too.
+transactions() {
+    simulate SimulatedDatabase "$@"
+    ours --consistency "$2" "$history"
+}
+
+case ${1:-},$# in
+    transactions,[12])
+        size=${2:-100000}
+        printf '%-36s %-27s %-27s ratio\n' history "$((size * 10)) transactions" "$size transactions"
+        for model in list-append rw-register; do
+            for level in strict-serializable serializable snapshot-isolation read-committed; do
+                row "$model, $level" "$(transactions "$model" "$level" "$((size * 10))")" "$(transactions "$model" "$level" "$size")"
+            done
+        done
+        ;;
+    registers,[!1] | registers,??*)
+        peer=$2
+        shift 2
+        printf '%-36s %-27s %-27s ratio\n' history Muster peer
+        [ $# -eq 0 ] || beside_peer "$# recorded files" "$@"
+        register '200, 5 clients, 5 values' 200 5 5 0 valid
+        register '10000, 5 clients, 5 values' 10000 5 5 0 valid
+        register '100000, 5 clients, 5 values' 100000 5 5 0 valid
+        register '100000 unique, 10 clients, stale' 100000 10 0 0 stale
+        register '2000, 25 clients, 5 values' 2000 25 5 0 valid
+        register '6000 unique, 29 unknown, stale' 6000 8 0 29 stale
+        echo 'The checks of a drill on a million calls, with the options of its JVM:'
+        "$java_home/bin/java" @"$home/cli/launcher/jvm.options" -cp "$class_path" muster.engine.check.ChecksThroughput
+        ;;
+    *)
+        echo 'usage: checker.sh registers PEER [FILE...] | transactions [SIZE]' >&2
+        exit 64
+        ;;
+esac

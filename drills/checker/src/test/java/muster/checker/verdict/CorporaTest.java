@@ -48,7 +48,7 @@ class CorporaTest {
         List<Sample> samples = samples();
         if (samples.isEmpty()) {
             System.out.println(
-                    "not run: the recorded histories of other projects; set MUSTER_TEST_CORPORA to their folder");
+                    "untested: the recorded histories of other projects: MUSTER_TEST_CORPORA names no folder");
         }
         return samples.stream()
                 .map(sample -> DynamicTest.dynamicTest(sample.file().toString(), () -> check(sample)));

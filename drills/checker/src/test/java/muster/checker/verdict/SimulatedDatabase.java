@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the history of clients whose transactions interleave, step by step, on a database that keeps one level and no stronger one. One
- * commit in a hundred is not answered. {@code cli/bench/transactions.sh} runs this.
+ * commit in a hundred is not answered. {@code cli/bench/checker.sh} runs this.
  */
 final class SimulatedDatabase {
     private static final int CLIENTS = 10;

@@ -1,7 +1,11 @@
 package muster.checker.verdict;
 
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Writes the log of clients of a correct register, in Porcupine's format.
@@ -73,4 +77,12 @@ record SimulatedRegister(int operations, int clients, int values, int unknown, b
         log.append(
                 "INFO  jepsen.util - " + process + "\t:" + type + (reads ? "\t:read\t" : "\t:write\t") + value + "\n");
     }
+
+/** {@code FILE OPERATIONS CLIENTS VALUES UNKNOWN valid|stale}, for {@code cli/bench/checker.sh}. */
+public static void main(String[] arguments) throws IOException {
+ int[] numbers = Stream.of(arguments).skip(1).limit(4).mapToInt(Integer::parseInt).toArray();
+ try (Writer log = Files.newBufferedWriter(Path.of(arguments[0]))) {
+  new SimulatedRegister(numbers[0], numbers[1], numbers[2], numbers[3], arguments[5].equals("stale")).write(log);
+ }
+}
 }

@@ -126,9 +126,15 @@ public final class Planner {
         }
         List<Plan.PlannedFault> faults = new ArrayList<>();
         TargetResolver targets = new TargetResolver(site.members(), drill.onProgram());
-drill.injects().stream().filter(inject -> !targets.hasNoLink(inject)).forEach(inject -> nodeFault(inject, targets, view, faults, new HashSet<>()));
-if (site.members().size() > 1) { new SeveredLinks(targets, view, drill).refuse(); }
-        String nodes = site.members().size() == 1 ? "1 node, without faults of links" : site.members().size() + " nodes";
+        drill.injects().stream()
+                .filter(inject -> !targets.hasNoLink(inject))
+                .forEach(inject -> nodeFault(inject, targets, view, faults, new HashSet<>()));
+        if (site.members().size() > 1) {
+            new SeveredLinks(targets, view, drill).refuse();
+        }
+        String nodes = site.members().size() == 1
+                ? "1 node, without faults of links"
+                : site.members().size() + " nodes";
         String text = drill.onProgram()
                 ? "the program starts anew on " + nodes
                 : "the impact on the %s is not predicted".formatted(nodes);

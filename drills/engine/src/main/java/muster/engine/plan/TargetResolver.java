@@ -69,11 +69,14 @@ public record TargetResolver(List<Member> members, boolean program) {
     }
 
     /** True for a fault of the network on a program's only node. Such a step is left out, so that a first exercise can run on one node. */
-public boolean hasNoLink(Step.Inject inject) {
- return program && members.size() == 1 && Set.of("cut", "isolate", "loss", "delay").contains(inject.fault().id());
-}
+    public boolean hasNoLink(Step.Inject inject) {
+        return program
+                && members.size() == 1
+                && Set.of("cut", "isolate", "loss", "delay")
+                        .contains(inject.fault().id());
+    }
 
-/** Returns the members that are not targets. If there is an agreed leader among them, it comes first. */
+    /** Returns the members that are not targets. If there is an agreed leader among them, it comes first. */
     public List<Member> rest(List<Member> hit, LeadershipView view) {
         String leader = view.leadership() instanceof LeadershipView.AgreedLeader agreed ? agreed.leader() : "";
         return members.stream()

@@ -153,7 +153,7 @@ final class StepRunner {
                 }
                 case Step.Provoke provoke -> provoke(place, provoke.length());
                 case Step.Inject inject when targets().hasNoLink(inject) -> play(inject.steps(), 1, place + ".");
-case Step.Inject inject -> inject(place, inject);
+                case Step.Inject inject -> inject(place, inject);
                 case Step.Perform action -> {
                     requireReadyAtFirst(place);
                     actionRunner.perform(place, action, hit);
@@ -372,9 +372,11 @@ case Step.Inject inject -> inject(place, inject);
         }
     }
 
-    private TargetResolver targets() { return new TargetResolver(injectionContext.site().members(), program != null); }
+    private TargetResolver targets() {
+        return new TargetResolver(injectionContext.site().members(), program != null);
+    }
 
-private void note(Event event) {
+    private void note(Event event) {
         injectionContext.journal().accept(event);
     }
 

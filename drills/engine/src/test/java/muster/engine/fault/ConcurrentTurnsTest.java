@@ -17,17 +17,25 @@ class ConcurrentTurnsTest {
     private final List<Enum<?>> ended = Collections.synchronizedList(new ArrayList<>());
 
     private void open(InjectionProtocol.Opener opener) throws InterruptedException {
-        InjectionProtocol.Part part = new InjectionProtocol.Part(phase -> {
-            try {
-                opener.perform(phase);
-            } finally {
-                ended.add(phase);
-            }
-        }, new InjectionProtocol.Closer() {
-            @Override public boolean perform(RecoverPhase phase) { return ended.add(phase); }
+        InjectionProtocol.Part part = new InjectionProtocol.Part(
+                phase -> {
+                    try {
+                        opener.perform(phase);
+                    } finally {
+                        ended.add(phase);
+                    }
+                },
+                new InjectionProtocol.Closer() {
+                    @Override
+                    public boolean perform(RecoverPhase phase) {
+                        return ended.add(phase);
+                    }
 
-            @Override public void left(RecoverPhase phase) { throw new AssertionError(phase); }
-        });
+                    @Override
+                    public void left(RecoverPhase phase) {
+                        throw new AssertionError(phase);
+                    }
+                });
         InjectionProtocol.STANDARD.open(Collections.nCopies(NODES, part), true);
     }
 
@@ -52,10 +60,11 @@ class ConcurrentTurnsTest {
     void oneNodeThatCannotArm_preventsEveryInjection() {
         AtomicInteger armed = new AtomicInteger();
         assertThatThrownBy(() -> open(phase -> {
-            if (phase == InjectPhase.ARM && armed.incrementAndGet() == 3) {
-                throw new IllegalStateException("refused");
-            }
-        })).hasMessage("refused");
+                    if (phase == InjectPhase.ARM && armed.incrementAndGet() == 3) {
+                        throw new IllegalStateException("refused");
+                    }
+                }))
+                .hasMessage("refused");
         assertAllRecoveredAfter(InjectPhase.ARM);
     }
 
@@ -63,13 +72,14 @@ class ConcurrentTurnsTest {
     void interrupt_endsEveryInjectionBeforeTheRecovery() {
         Thread runner = Thread.currentThread();
         assertThatThrownBy(() -> open(phase -> {
-            if (phase == InjectPhase.INJECT) {
-                if (!Thread.currentThread().isInterrupted()) {
-                    runner.interrupt();
-                }
-                new CountDownLatch(1).await();
-            }
-        })).isInstanceOf(InterruptedException.class);
+                    if (phase == InjectPhase.INJECT) {
+                        if (!Thread.currentThread().isInterrupted()) {
+                            runner.interrupt();
+                        }
+                        new CountDownLatch(1).await();
+                    }
+                }))
+                .isInstanceOf(InterruptedException.class);
         assertAllRecoveredAfter(InjectPhase.INJECT);
     }
 }

@@ -10,6 +10,7 @@ import muster.checker.txn.AnomalyKind;
 import muster.checker.txn.ConsistencyLevel;
 import muster.checker.verdict.IsolationResult;
 import muster.engine.call.Operation;
+import muster.engine.call.Outcome;
 import muster.engine.check.Quantities;
 import muster.engine.check.Verdict;
 import muster.engine.check.WorkloadCheck;
@@ -107,7 +108,7 @@ public record NodeTransactions(ModelKind model, ConsistencyLevel consistency, bo
 
         @Override
         public String allows() {
-            return "what %s allows".formatted(level.id());
+            return level.id();
         }
 
         @Override
@@ -119,7 +120,7 @@ public record NodeTransactions(ModelKind model, ConsistencyLevel consistency, bo
             }
             JudgedTransactions judged;
             try {
-                judged = JudgedTransactions.of(calls, model, level);
+                judged = JudgedTransactions.of(calls.stream().map(this::withNullForZero).toList(), model, level);
             } catch (HistoryException e) {
                 return NodeWorkload.broken(
                         "a malformed reply",
@@ -147,7 +148,13 @@ public record NodeTransactions(ModelKind model, ConsistencyLevel consistency, bo
             };
         }
 
-        private static String cure(AnomalyKind kind) {
+        /** Go's maps return 0 for an absent key, and Maelstrom lets that pass. No transaction writes 0. */
+private Operation withNullForZero(Operation call) {
+ return model == ModelKind.RW_REGISTER && call.outcome() instanceof Outcome.Acked acked && acked.value() != null
+   ? call.ended(call.doneNanos(), new Outcome.Acked(acked.value().replace(",0]", ",null]"), acked.stamp())) : call;
+}
+
+private static String cure(AnomalyKind kind) {
             return switch (kind) {
                 case GARBAGE_READ -> "Return null for a key that has no value.";
                 case DUPLICATE_ELEMENTS -> "Apply a transaction once, however often it is sent or tried.";

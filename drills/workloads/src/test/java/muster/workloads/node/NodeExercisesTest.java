@@ -21,19 +21,42 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks of echo, unique ids, the cost of a broadcast, logs and transactions. Times are milliseconds. */
 class NodeExercisesTest {
-    private static final Check COST = new NodeBroadcastCost(3, 1, Duration.ofSeconds(1), Duration.ofSeconds(2)).ownChecks().getFirst();
-    private static final Check SERIALIZABLE = new NodeTransactions.KeepsLevel(ModelKind.RW_REGISTER, ConsistencyLevel.STRICT_SERIALIZABLE);
+    private static final Check COST = new NodeBroadcastCost(3, 1, Duration.ofSeconds(1), Duration.ofSeconds(2))
+            .ownChecks()
+            .getFirst();
+    private static final Check SERIALIZABLE =
+            new NodeTransactions.KeepsLevel(ModelKind.RW_REGISTER, ConsistencyLevel.STRICT_SERIALIZABLE);
     private static final String SENT = "send 'k' 7 = 0; send 'k' 8 = 2; ";
     private static final String WRITTEN = "txn [['w',1,1]] = [['w',1,1]]";
 
     static List<CheckCase> cases() {
         return List.of(
-                CheckCase.of(new NodeEcho.OwnAnswer(), calls("echo 'a' = 'a'"), calls("echo 'a' = 'b'"), EvidenceBuilder.members(3)),
-                CheckCase.of(new AlwaysAnswers("echo"), calls("echo 1 = 1"), calls("echo 1 = 1; echo 2 = ?"), calls("echo 1 = ?").killed(1, "m1", 0)),
-                CheckCase.of(new NodeUniqueIds.NoIdTwice(), calls("generate = 1; generate = '1'"), calls("generate = 1; generate = 1"), restarted(calls("generate = 1; generate = 2"), 500)),
+                CheckCase.of(
+                        new NodeEcho.OwnAnswer(),
+                        calls("echo 'a' = 'a'"),
+                        calls("echo 'a' = 'b'"),
+                        EvidenceBuilder.members(3)),
+                CheckCase.of(
+                        new AlwaysAnswers("echo"),
+                        calls("echo 1 = 1"),
+                        calls("echo 1 = 1; echo 2 = ?"),
+                        calls("echo 1 = ?").killed(1, "m1", 0)),
+                CheckCase.of(
+                        new NodeUniqueIds.NoIdTwice(),
+                        calls("generate = 1; generate = '1'"),
+                        calls("generate = 1; generate = 1"),
+                        restarted(calls("generate = 1; generate = 2"), 500)),
                 CheckCase.of(COST, broadcast(500, 100), broadcast(1_500, 100), broadcast(1_500, 4_000)),
-                CheckCase.of(new LogsIntact(), drained(SENT, "[0,7],[2,8]"), drained(SENT, "[0,7]"), calls("send 'k' 7 = 0")),
-                CheckCase.of(SERIALIZABLE, calls(WRITTEN + "; txn [['r',1,null]] = [['r',1,1]]"), calls(WRITTEN + "; txn [['r',1,null]] = [['r',1,null]]"), calls(WRITTEN)));
+                CheckCase.of(
+                        new LogsIntact(),
+                        drained(SENT, "[0,7],[2,8]"),
+                        drained(SENT, "[0,7]"),
+                        calls("send 'k' 7 = 0")),
+                CheckCase.of(
+                        SERIALIZABLE,
+                        calls(WRITTEN + "; txn [['r',1,null],['r',2,null]] = [['r',1,1],['r',2,0]]"),
+                        calls(WRITTEN + "; txn [['r',1,null]] = [['r',1,null]]"),
+                        calls(WRITTEN)));
     }
 
     /** Calls to one node, 100 ms apart, each with its result; a question mark is no answer. */
@@ -42,7 +65,12 @@ class NodeExercisesTest {
         long at = 0;
         for (String call : text.replace('\'', '"').split("; ", -1)) {
             String[] sides = call.split(" = ", 2);
-            run.function(at, at + 1, "m1", sides[0], sides[1].equals("?") ? VariantCalls.TIMED_OUT : VariantCalls.ok(sides[1]));
+            run.function(
+                    at,
+                    at + 1,
+                    "m1",
+                    sides[0],
+                    sides[1].equals("?") ? VariantCalls.TIMED_OUT : VariantCalls.ok(sides[1]));
             at += 100;
         }
         return run;
@@ -63,14 +91,17 @@ class NodeExercisesTest {
             run.function(at, at + 1, "m2", "read", VariantCalls.ok(at < 100 + takes ? "[]" : "[1]"));
         }
         for (int node = 1; node <= 3; node++) {
-            run.event(0, new Event.FaultIntended(node, "delay", "m" + node, "n" + node, "")).event(1, new Event.FaultInjected(node, new Interval(0, 1)))
+            run.event(0, new Event.FaultIntended(node, "delay", "m" + node, "n" + node, ""))
+                    .event(1, new Event.FaultInjected(node, new Interval(0, 1)))
                     .function(30_000, 30_001, "m" + node, "final-read", VariantCalls.ok("[1]"));
         }
         return run.recovered(1, 10_000).recovered(2, 10_000).recovered(3, 10_000);
     }
 
     private static void assertBroken(Check check, EvidenceBuilder run, String mistake) {
-        assertThat(check.evaluate(run.ended(60_000).build())).isInstanceOfSatisfying(Verdict.Broken.class, broken -> assertThat(broken.why()).contains(mistake));
+        assertThat(check.evaluate(run.ended(60_000).build()))
+                .isInstanceOfSatisfying(
+                        Verdict.Broken.class, broken -> assertThat(broken.why()).contains(mistake));
     }
 
     @ParameterizedTest
@@ -92,7 +123,10 @@ class NodeExercisesTest {
 
     @Test
     void duplicateAfterARetry_isCountedAndHolds() {
-        Verdict verdict = new LogsIntact().evaluate(drained("send 'k' 7 = ?; send 'k' 7 = 1; ", "[0,7],[1,7]").ended(60_000).build());
+        Verdict verdict = new LogsIntact()
+                .evaluate(drained("send 'k' 7 = ?; send 'k' 7 = 1; ", "[0,7],[1,7]")
+                        .ended(60_000)
+                        .build());
         assertThat(verdict).isInstanceOf(Verdict.Holds.class);
         assertThat(verdict.measured()).isEqualTo("2 messages, 1 duplicate");
     }
