@@ -15,7 +15,8 @@ case $times in '' | 0* | *[!0-9]*)
     ;;
 esac
 [ "$#" = 0 ] || shift
-[ "$#" -gt 0 ] || set -- etcd-lock-fencing postgres-retry-idempotency postgres-isolation-levels postgres-2pc-vs-saga postgres-retry-storm
+[ "$#" -gt 0 ] || set -- etcd-lock-fencing postgres-retry-idempotency postgres-isolation-levels postgres-2pc-vs-saga postgres-retry-storm \
+    postgres-list-append postgres-list-append-failover
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/muster-mistakes.XXXXXX") || exit 1
 export MUSTER_STATE_HOME="$scratch/state"
 trap '"$muster" heal >/dev/null 2>&1; "$muster" lab down >/dev/null 2>&1; chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT

@@ -44,6 +44,11 @@ final class VariantScreen {
             lines.add(Paragraph.labelled(
                     "  replicas", INSTANCE_COLUMN, instance.quorums().describe()));
         }
+        if (instance.dependencies() != null) {
+            instance.dependencies()
+                    .explanation()
+                    .forEach(sentence -> lines.add(Paragraph.labelled("  -", CODE_COLUMN, sentence)));
+        }
         if (instance.conclusion() != null) {
             lines.add(Paragraph.labelled("  in the end", INSTANCE_COLUMN, instance.conclusion()));
         }

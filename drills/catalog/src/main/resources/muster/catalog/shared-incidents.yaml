@@ -350,6 +350,44 @@ incidents:
       Close the gap: something must stop or isolate the old primary before a standby is promoted. PostgreSQL itself does not do that.
       Promote only when the old primary is off for certain (power, hypervisor, or a block in the network), or let a watchdog on its server stop it
       when it loses its lease. A longer timeout before the failover makes this rarer, and never impossible.
+  postgres-isolation-levels:
+    incident: Data breaks a rule that each transaction checks
+    notice: A counter is too low, a balance is negative, or a seat is booked twice. No transaction failed.
+    pager: |
+      Nothing. Somebody finds data that the application should never have written. It happens under load, on popular rows, and no test with one
+      client repeats it.
+    first:
+      - do: Which isolation level do transactions get?
+        where: primary
+        run: |
+          {psql} -c "SHOW default_transaction_isolation" \
+            -c "SELECT setrole::regrole, setconfig FROM pg_db_role_setting WHERE setconfig::text LIKE '%isolation%'"
+        shows: "`read committed`, unless somebody changed it. An application can also choose a level in each `BEGIN`."
+      - do: Are transactions aborted?
+        where: primary
+        run: '{psql} -c "SELECT datname, xact_commit, xact_rollback, deadlocks FROM pg_stat_database WHERE xact_commit > 0"'
+        shows: Under the stricter levels, conflicts raise `xact_rollback`. Under `read committed` they leave no trace.
+    decide:
+      - see: One row lacks some of its updates. The code reads it, computes, and writes it back.
+        is: A lost update.
+        do: Compute in the statement (`SET n = n + 1`), or read with `FOR UPDATE`.
+      - see: Each row looks right, but a rule over several rows is broken.
+        is: Write skew. `REPEATABLE READ` does not prevent it.
+        do: Use `SERIALIZABLE`, or lock all rows that the rule reads.
+      - see: Two rows exist where the code checked that there was none.
+        is: Write skew on a row that did not exist, which no row lock can prevent.
+        do: Add a unique index or an exclusion constraint.
+    mitigate:
+      - do: Repair the data first, because a new constraint fails on rows that break it.
+      - do: |
+          Add `FOR UPDATE` to the reads of the affected transactions. It needs no retries. Change the level only after the application retries
+          whole transactions on SQLSTATE 40001, or the anomaly becomes an outage.
+    verify:
+      - do: The new locks cause no deadlocks.
+        where: primary
+        run: '{psql} -c "SELECT sum(deadlocks) AS deadlocks FROM pg_stat_database"'
+        shows: The number does not rise. If it does, lock rows in one order, with `ORDER BY`.
+    after: Write each rule as a constraint where PostgreSQL can express it. Test the others with two clients at once.
   raft-election-fails:
     incident: Your Raft has no leader, or two
     notice: Your own Raft elects nobody, elects again and again, or has two leaders in one term.

@@ -101,6 +101,8 @@ class ShippedDrillsTest {
                         "postgres-durability",
                         "postgres-2pc-vs-saga",
                         "postgres-isolation-levels",
+                        "postgres-list-append",
+                        "postgres-list-append-failover",
                         "postgres-retry-idempotency",
                         "postgres-retry-storm",
                         "postgres-failover",

@@ -5,7 +5,7 @@ import muster.checker.verdict.IsolationResult;
 import muster.pages.picture.CyclePicture;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the template {@code anomaly.html}: one anomaly of transactions, drawn and told. */
+/** One anomaly of transactions on the {@link CheckPage}, drawn and told. */
 record AnomalySection(String heading, String standing, String drawing, List<String> sentences, List<String> others) {
     static List<AnomalySection> of(@Nullable IsolationResult isolation) {
         if (isolation == null) {
@@ -22,8 +22,7 @@ record AnomalySection(String heading, String standing, String drawing, List<Stri
                         CyclePicture.draw(anomaly),
                         anomaly.explanation(),
                         anomaly.witness().stream()
-                                .filter(each -> anomaly.cycle().stream()
-                                        .noneMatch(edge -> edge.from().equals(each.name())))
+                                .filter(each -> !anomaly.onCycle(each))
                                 .map(each -> each.name() + ": " + each.operation())
                                 .toList()))
                 .toList();

@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import muster.checker.verdict.IsolationResult;
 import muster.engine.call.Interval;
 import muster.engine.report.Report;
 import muster.engine.workload.QuorumSplit;
 import muster.engine.workload.VariantComparison;
 import muster.pages.markup.Markdown;
 import muster.pages.markup.Template;
+import muster.pages.picture.CyclePicture;
 import muster.pages.picture.GoodputPicture;
 import muster.pages.picture.InstancePicture;
 import muster.pages.picture.Picture;
@@ -101,9 +103,11 @@ final class WebPage {
     }
 
     private static String drawn(VariantView.Shown shown) {
+        IsolationResult.ShownAnomaly dependencies = shown.instance().dependencies();
         QuorumSplit quorums = shown.instance().quorums();
         return drawn(shown.id(), new InstancePicture(shown.instance().calls())::draw)
-                + (quorums == null ? "" : drawn(shown.id() + "-quorums", new QuorumPicture(quorums)::draw));
+                + (quorums == null ? "" : drawn(shown.id() + "-quorums", new QuorumPicture(quorums)::draw))
+                + (dependencies == null ? "" : CyclePicture.draw(dependencies));
     }
 
     private static VariantComparison variants(Report report) {

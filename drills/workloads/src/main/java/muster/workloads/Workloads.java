@@ -21,6 +21,8 @@ import muster.workloads.node.NodeRegisters;
 import muster.workloads.node.NodeSet;
 import muster.workloads.node.NodeTransactions;
 import muster.workloads.node.NodeUniqueIds;
+import muster.workloads.txn.ListAppendFailover;
+import muster.workloads.txn.ListAppendLevels;
 
 /** The list of all workloads with a client program. */
 public final class Workloads {
@@ -30,6 +32,8 @@ public final class Workloads {
             LeaseLock.DEFINITION,
             RetriedTransfers.DEFINITION,
             IsolationLevels.DEFINITION,
+            ListAppendLevels.DEFINITION,
+            ListAppendFailover.DEFINITION,
             TwoServerTransfers.DEFINITION,
             RetryStorm.DEFINITION,
             NodeElection.DEFINITION,

@@ -22,7 +22,7 @@ public enum AnomalyKind {
     LOST_UPDATE("lost-update", SNAPSHOT_ISOLATION, "two transactions updated the same version"),
     INTERNAL("internal", SNAPSHOT_ISOLATION, "a read contradicts an earlier step of its own transaction"),
     G_SINGLE("G-single", SNAPSHOT_ISOLATION, "a transaction missed a write of one that it depends on (read skew)"),
-    G_NONADJACENT("G-nonadjacent", SNAPSHOT_ISOLATION, "transactions saw writes in different orders (long fork)"),
+    G_NONADJACENT("G-nonadjacent", SNAPSHOT_ISOLATION, "several missed writes fit no sequence of snapshots"),
     G2_ITEM("G2-item", SERIALIZABLE, "transactions missed each other's writes (write skew)"),
     G0_REALTIME("G0-realtime", STRICT_SERIALIZABLE, "the order of writes contradicts real time"),
     G1C_REALTIME("G1c-realtime", STRICT_SERIALIZABLE, "a transaction depends on one that began after its end"),

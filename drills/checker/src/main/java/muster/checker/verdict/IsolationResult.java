@@ -33,7 +33,9 @@ public record IsolationResult(
             List<String> explanation,
             List<Anomaly.CycleEdge> cycle,
             List<ShownOperation> witness) {
-        /** Its name and its meaning, as a sentence. */
+        public boolean onCycle(ShownOperation transaction) { return cycle.stream().anyMatch(edge -> edge.from().equals(transaction.name())); }
+
+/** Its name and its meaning, as a sentence. */
         public String headline() {
             return "%s: %s.".formatted(name, meaning);
         }

@@ -78,11 +78,16 @@ record SimulatedRegister(int operations, int clients, int values, int unknown, b
                 "INFO  jepsen.util - " + process + "\t:" + type + (reads ? "\t:read\t" : "\t:write\t") + value + "\n");
     }
 
-/** {@code FILE OPERATIONS CLIENTS VALUES UNKNOWN valid|stale}, for {@code cli/bench/checker.sh}. */
-public static void main(String[] arguments) throws IOException {
- int[] numbers = Stream.of(arguments).skip(1).limit(4).mapToInt(Integer::parseInt).toArray();
- try (Writer log = Files.newBufferedWriter(Path.of(arguments[0]))) {
-  new SimulatedRegister(numbers[0], numbers[1], numbers[2], numbers[3], arguments[5].equals("stale")).write(log);
- }
-}
+    /** {@code FILE OPERATIONS CLIENTS VALUES UNKNOWN valid|stale}, for {@code cli/bench/checker.sh}. */
+    public static void main(String[] arguments) throws IOException {
+        int[] numbers = Stream.of(arguments)
+                .skip(1)
+                .limit(4)
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        try (Writer log = Files.newBufferedWriter(Path.of(arguments[0]))) {
+            new SimulatedRegister(numbers[0], numbers[1], numbers[2], numbers[3], arguments[5].equals("stale"))
+                    .write(log);
+        }
+    }
 }

@@ -83,7 +83,7 @@ final class ManualFailoverEstimator {
         if (taking.isPresent()) {
             return withoutPrimary(taking.get(), whole, turn);
         }
-        if (waits(faultGroup)) {
+        if (promoted.isEmpty() && waits(faultGroup)) {
             Duration held = inner(faultGroup).length();
             return new Planner.ImpactEstimate(
                     whole + "affects the synchronous standby: writes WILL wait until it is back" + turn,

@@ -1,6 +1,7 @@
 package muster.engine.workload;
 
 import java.util.List;
+import muster.checker.verdict.IsolationResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls at least one, in the order of their start
  * @param conclusion what they show, as a clause; null if they say all
  * @param quorums the replicas behind them; null unless these explain the anomaly
+ * @param dependencies what the checker found between them; null unless they are transactions that it judged
  */
 public record AnomalyInstance(
         String variant,
@@ -19,7 +21,8 @@ public record AnomalyInstance(
         String rule,
         List<VariantResult.InstanceCall> calls,
         @Nullable String conclusion,
-        @Nullable QuorumSplit quorums) {
+        @Nullable QuorumSplit quorums,
+        IsolationResult.@Nullable ShownAnomaly dependencies) {
     public AnomalyInstance {
         calls = List.copyOf(calls);
     }

@@ -63,12 +63,13 @@ public record VariantComparison(String anomaly, List<VariantResult> results) {
                 .orElse(results.getFirst());
     }
 
-    /** Returns one instance of each anomaly that any variant showed, those of the {@link #leading} one first. */
+    /** Returns one instance of each anomaly that any variant showed, those of the {@link #leading} one first. Of cycles, each variant shows its own. */
     public List<AnomalyInstance> instances() {
         Map<String, AnomalyInstance> first = new LinkedHashMap<>();
         Stream.concat(Stream.of(leading()), results.stream().filter(result -> result.anomalies() > 0))
                 .flatMap(result -> Objects.requireNonNull(result.instances()).stream())
-                .forEach(instance -> first.putIfAbsent(instance.anomaly(), instance));
+                .forEach(instance -> first.putIfAbsent(
+                        instance.dependencies() == null ? instance.anomaly() : instance.title(), instance));
         return List.copyOf(first.values());
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import muster.checker.verdict.IsolationResult;
 import muster.engine.call.Operation;
 import muster.engine.call.Outcome;
 import muster.engine.check.Quantities;
@@ -97,6 +98,7 @@ public record VariantResult(
         private @Nullable String conclusion;
         private final List<AnomalyInstance> instances = new ArrayList<>();
         private @Nullable QuorumSplit quorums;
+        private IsolationResult.@Nullable ShownAnomaly dependencies;
 
         Builder(Variant variant, long zeroNanos) {
             this.variant = variant;
@@ -151,6 +153,13 @@ public record VariantResult(
             return this;
         }
 
+        /** Adds to the instance what the checker found between its transactions. */
+        @CanIgnoreReturnValue
+        public Builder dependencies(IsolationResult.ShownAnomaly found) {
+            dependencies = found;
+            return this;
+        }
+
         /** Adds to the instance which replicas its write and its read reached. */
         @CanIgnoreReturnValue
         public Builder quorums(QuorumSplit split) {
@@ -167,11 +176,13 @@ public record VariantResult(
         public Builder instanceOf(String anomaly, String rule) {
             if (!instance.isEmpty()) {
                 instance.sort(Comparator.comparingLong(InstanceCall::fromNanos));
-                instances.add(new AnomalyInstance(variant.name(), anomaly, rule, instance, conclusion, quorums));
+                instances.add(new AnomalyInstance(
+                        variant.name(), anomaly, rule, instance, conclusion, quorums, dependencies));
             }
             instance.clear();
             conclusion = null;
             quorums = null;
+            dependencies = null;
             return this;
         }
 

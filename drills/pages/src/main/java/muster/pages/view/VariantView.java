@@ -26,7 +26,13 @@ public record VariantView(
      *
      * @param id its anchor
      */
-    public record Shown(String id, AnomalyInstance instance, PageTable calls, String replicas, String conclusion) {}
+    public record Shown(
+            String id,
+            AnomalyInstance instance,
+            PageTable calls,
+            String replicas,
+            List<String> explanation,
+            String conclusion) {}
 
     static VariantView of(VariantComparison comparison) {
         List<Shown> shown = new ArrayList<>();
@@ -36,6 +42,9 @@ public record VariantView(
                     instance,
                     instance(instance),
                     instance.quorums() == null ? "" : instance.quorums().describe(),
+                    instance.dependencies() == null
+                            ? List.of()
+                            : instance.dependencies().explanation(),
                     instance.conclusion() == null ? "" : "In the end, %s.".formatted(instance.conclusion())));
         }
         return new VariantView(

@@ -55,6 +55,11 @@ public enum StudyItem {
     FENCING(Part.FURTHER, "Lose updates under a lock, and fence it", "etcd-lock-fencing"),
     IDEMPOTENCY(Part.FURTHER, "Double a transfer by a retry, and cure it with a key", "postgres-retry-idempotency"),
     ISOLATION(Part.FURTHER, "Compare isolation levels", "postgres-isolation-levels"),
+    LIST_APPEND(
+            Part.FURTHER,
+            "Find cycles among transactions, as Jepsen does",
+            "postgres-list-append",
+            "postgres-list-append-failover"),
     SAGA(Part.FURTHER, "Kill the coordinator of two-phase commit and of a saga", "postgres-2pc-vs-saga"),
     RETRY_STORM(Part.FURTHER, "Start a retry storm, and end it", "postgres-retry-storm");
 

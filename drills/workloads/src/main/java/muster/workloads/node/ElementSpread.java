@@ -1,9 +1,10 @@
 package muster.workloads.node;
 
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.engine.call.Interval;
@@ -28,7 +29,25 @@ record ElementSpread(Interval medianNanos, Interval longestNanos) {
         return Quantities.between(longestNanos.fromNanos(), longestNanos.toNanos());
     }
 
-    private record Read(Operation call, Set<String> elements) {}
+    private record Read(Operation call, BitSet elements) {
+        /** Large enough for any run, and small enough for a bit each. */
+        private static final int MOST_ELEMENTS = 10_000_000;
+
+        /** The reads of 25 nodes have a million elements, too many to keep as texts. Another check refuses what is no integer. */
+        static Read of(Operation call) {
+            BitSet elements = new BitSet();
+            int number = -1;
+            for (char next : call.result().orElse("").toCharArray()) {
+                if (next >= '0' && next <= '9') {
+                    number = Math.min(MOST_ELEMENTS, Math.max(0, number) * 10 + next - '0');
+                } else if (number >= 0) {
+                    elements.set(number, number < MOST_ELEMENTS);
+                    number = -1;
+                }
+            }
+            return new Read(call, elements);
+        }
+    }
 
     /** Measures a run. If it delays all links, only the elements that spread under that delay count. */
     static Optional<ElementSpread> of(Evidence evidence, String adds) {
@@ -64,7 +83,7 @@ record ElementSpread(Interval medianNanos, Interval longestNanos) {
      */
     static Optional<ElementSpread> of(List<Operation> added, List<Operation> reads) {
         Collection<List<Read>> byNode = reads.stream()
-                .map(read -> new Read(read, NodeSet.elements(read)))
+                .map(Read::of)
                 .collect(Collectors.groupingBy(read -> read.call().endpoint()))
                 .values();
         List<Interval> times = added.stream()
@@ -83,11 +102,12 @@ record ElementSpread(Interval medianNanos, Interval longestNanos) {
     }
 
     private static Optional<Interval> untilEverywhere(Operation add, Collection<List<Read>> byNode) {
+        int element = Integer.parseInt(Objects.requireNonNull(add.argument()));
         long missed = add.sentNanos();
         long had = add.sentNanos();
         for (List<Read> reads : byNode) {
             int first = reads.size();
-            while (first > 0 && reads.get(first - 1).elements().contains(add.argument())) {
+            while (first > 0 && reads.get(first - 1).elements().get(element)) {
                 first--;
             }
             if (first == reads.size()) {

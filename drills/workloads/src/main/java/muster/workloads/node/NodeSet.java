@@ -2,12 +2,12 @@ package muster.workloads.node;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -122,10 +122,10 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
     }
 
     /** Go writes an empty list as null. */
-    static Set<String> elements(Operation read) {
-        return Stream.of(read.result().orElse("").replaceAll("^\\[|]$", "").split(","))
-                .filter(element -> !element.isEmpty())
-                .collect(Collectors.toSet());
+    private static Stream<String> elements(Operation read) {
+        String list = read.result().orElse("");
+        return Stream.of((list.startsWith("[") ? list.substring(1, list.length() - 1) : list).split(","))
+                .filter(element -> !element.isEmpty());
     }
 
     /** Each element that was acknowledged or read is in the last read of every node, and no read has one that nobody added. */
@@ -160,9 +160,8 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
         private Verdict judge(Evidence evidence) {
             List<Operation> added = NodeWorkload.calls(evidence, adds);
             List<Operation> reads = reads(evidence);
-            Set<String> seen = reads.stream()
-                    .flatMap(read -> elements(read).stream())
-                    .collect(Collectors.toCollection(TreeSet::new));
+            Set<String> seen =
+                    reads.stream().flatMap(NodeSet::elements).collect(Collectors.toCollection(LinkedHashSet::new));
             Set<String> possible = added.stream()
                     .filter(add -> !(add.outcome() instanceof Outcome.Refused))
                     .map(Operation::argument)
@@ -188,7 +187,8 @@ public record NodeSet(boolean broadcast) implements NodeWorkload {
                     .filter(add -> add.outcome().acknowledged() || seen.contains(add.argument()))
                     .toList();
             Map<String, Set<String>> last = new TreeMap<>();
-            NodeConvergence.finalReads(evidence).forEach((node, read) -> last.put(node, elements(read)));
+            NodeConvergence.finalReads(evidence)
+                    .forEach((node, read) -> last.put(node, elements(read).collect(Collectors.toSet())));
             List<Operation> lost = due.stream()
                     .filter(add -> last.values().stream().anyMatch(elements -> !elements.contains(add.argument())))
                     .toList();

@@ -120,7 +120,8 @@ public record NodeTransactions(ModelKind model, ConsistencyLevel consistency, bo
             }
             JudgedTransactions judged;
             try {
-                judged = JudgedTransactions.of(calls.stream().map(this::withNullForZero).toList(), model, level);
+                judged = JudgedTransactions.of(
+                        calls.stream().map(this::withNullForZero).toList(), model, level);
             } catch (HistoryException e) {
                 return NodeWorkload.broken(
                         "a malformed reply",
@@ -149,12 +150,16 @@ public record NodeTransactions(ModelKind model, ConsistencyLevel consistency, bo
         }
 
         /** Go's maps return 0 for an absent key, and Maelstrom lets that pass. No transaction writes 0. */
-private Operation withNullForZero(Operation call) {
- return model == ModelKind.RW_REGISTER && call.outcome() instanceof Outcome.Acked acked && acked.value() != null
-   ? call.ended(call.doneNanos(), new Outcome.Acked(acked.value().replace(",0]", ",null]"), acked.stamp())) : call;
-}
+        private Operation withNullForZero(Operation call) {
+            return model == ModelKind.RW_REGISTER
+                            && call.outcome() instanceof Outcome.Acked acked
+                            && acked.value() != null
+                    ? call.ended(
+                            call.doneNanos(), new Outcome.Acked(acked.value().replace(",0]", ",null]"), acked.stamp()))
+                    : call;
+        }
 
-private static String cure(AnomalyKind kind) {
+        private static String cure(AnomalyKind kind) {
             return switch (kind) {
                 case GARBAGE_READ -> "Return null for a key that has no value.";
                 case DUPLICATE_ELEMENTS -> "Apply a transaction once, however often it is sent or tried.";
