@@ -5,14 +5,17 @@ import static muster.checker.search.Violation.ABSENT;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import muster.checker.search.IndexSort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,9 @@ final class TopologicalOrder<R> {
 
     private final int[] parentEdges;
     private final int[] reached;
+    /** How many nodes the last search has reached. */
+    private int count;
+
     private long work;
 
     /**
@@ -62,15 +68,23 @@ final class TopologicalOrder<R> {
                 waiting[successor(node, i)]++;
             }
         }
-        Queue<Long> ready = new PriorityQueue<>();
-        IntConsumer release = node -> ready.add((long) rank.applyAsInt(node) << 32 | node);
-        IntStream.range(0, nodes.length).filter(node -> waiting[node] == 0).forEach(release);
-        for (int position = 0; position < nodes.length; position++) {
-            int node = ready.remove().intValue();
-            place(node, position);
-            for (int i = 0; i < graph.degree(node); i++) {
-                if (--waiting[successor(node, i)] == 0) {
-                    release.accept(successor(node, i));
+        // Only the nodes that had to wait beyond their turn pass through the heap.
+        Queue<Integer> ready = new PriorityQueue<>(Comparator.comparingInt(rank::applyAsInt));
+        BitSet due = new BitSet();
+        int position = 0;
+        for (int turn : IndexSort.of(nodes.length, rank::applyAsInt)) {
+            due.set(turn);
+            if (waiting[turn] == 0) {
+                ready.add(turn);
+            }
+            while (!ready.isEmpty()) {
+                int node = ready.remove();
+                place(node, position++);
+                for (int i = 0; i < graph.degree(node); i++) {
+                    int next = successor(node, i);
+                    if (--waiting[next] == 0 && due.get(next)) {
+                        ready.add(next);
+                    }
                 }
             }
         }
@@ -91,12 +105,12 @@ final class TopologicalOrder<R> {
         int head = head(dependency);
         Reasoned<R> edge = new Reasoned<>(dependency, reason);
         if (positions[head] < positions[tail]) {
-            int count = search(head, tail);
-            if (parents[tail] != ABSENT) {
-                List<Reasoned<R>> cycle = path(head, tail);
-                cycle.add(edge);
-                Arrays.stream(reached, 0, count).forEach(node -> parents[node] = ABSENT);
-                return cycle;
+            List<Reasoned<R>> cycle = search(head, tail, true);
+            if (!cycle.isEmpty()) {
+                // A path without added dependencies blames none of them by chance.
+                List<Reasoned<R>> certain = search(head, tail, false);
+                return Stream.concat((certain.isEmpty() ? cycle : certain).stream(), Stream.of(edge))
+                        .toList();
             }
             moveReachedBack(positions[head], positions[tail]);
         }
@@ -115,14 +129,18 @@ final class TopologicalOrder<R> {
         }
     }
 
-    /** Marks what follows from one node up to the position of another, breadth first, and returns the number of those nodes. */
-    private int search(int start, int goal) {
-        int count = 0;
+    /** Marks what follows from one node up to the position of another, breadth first, and returns the path if there is one. */
+    private List<Reasoned<R>> search(int start, int goal, boolean overAdded) {
+        while (count > 0) {
+            parents[reached[--count]] = ABSENT;
+        }
         reached[count++] = start;
         parents[start] = start;
         for (int at = 0; at < count && parents[goal] == ABSENT; at++) {
             int node = reached[at];
-            for (int i = 0; i < graph.degree(node) + added.get(node).size(); i++) {
+            for (int i = 0;
+                    i < graph.degree(node) + (overAdded ? added.get(node).size() : 0);
+                    i++) {
                 int next = successor(node, i);
                 work++;
                 if (parents[next] == ABSENT && positions[next] <= positions[goal]) {
@@ -132,7 +150,7 @@ final class TopologicalOrder<R> {
                 }
             }
         }
-        return count;
+        return parents[goal] == ABSENT ? List.of() : path(start, goal);
     }
 
     private List<Reasoned<R>> path(int start, int goal) {
@@ -154,7 +172,7 @@ final class TopologicalOrder<R> {
     }
 
     private void moveReachedBack(int from, int to) {
-        int count = 0;
+        count = 0;
         for (int position = from; position <= to; position++) {
             if (parents[nodes[position]] == ABSENT) {
                 place(nodes[position], position - count);
@@ -164,7 +182,7 @@ final class TopologicalOrder<R> {
         }
         for (int i = 0; i < count; i++) {
             place(reached[i], to - count + 1 + i);
-            parents[reached[i]] = ABSENT;
+
             moved.accept(reached[i]);
         }
         work += to - from;

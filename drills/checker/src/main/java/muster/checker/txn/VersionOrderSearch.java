@@ -8,8 +8,10 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import muster.checker.search.IndexSort;
@@ -67,19 +69,29 @@ final class VersionOrderSearch {
         this.log = log;
         table = dependencies.transactions();
         graph = new PrecedenceGraph(dependencies, level, level == ConsistencyLevel.STRICT_SERIALIZABLE);
-        order = new TopologicalOrder<>(graph, node -> rank(node, reads), this::recheck);
+        int[] ranks = ranks(reads);
+        order = new TopologicalOrder<>(graph, node -> ranks[node], this::recheck);
         unchecked.set(0, table.keys());
     }
 
-    /** Junctions come as early as they can, a snapshot when its transaction began, and a commit when it was known. */
-    private int rank(int node, ReadScan reads) {
-        int transaction = graph.transaction(node);
-        if (transaction == ABSENT || !reads.committed(transaction)) {
-            return 0;
+    /**
+     * A commit of writes comes when it was known. All else comes as early as it can, because a snapshot may be much older than its
+     * transaction; but it must have the previous write to each key that the transaction writes.
+     */
+    private int[] ranks(ReadScan reads) {
+        int[] ranks = new int[graph.nodes()];
+        for (int key = 0; key < table.keys(); key++) {
+            int[] writes = dependencies.unplacedWrites(key);
+            int previous = 0;
+            for (int index : IndexSort.of(writes.length, each -> reads.committedBy(table.owner(writes[each])))) {
+                int writer = table.owner(writes[index]);
+                int snapshot = graph.snapshot(writer);
+                ranks[snapshot] = Math.max(ranks[snapshot], previous);
+                ranks[writer] = reads.committedBy(writer);
+                previous = ranks[writer];
+            }
         }
-        return node != transaction && table.succeeded(transaction)
-                ? table.history().start(transaction)
-                : reads.committedBy(transaction);
+        return ranks;
     }
 
     private void recheck(int node) {
@@ -179,10 +191,18 @@ final class VersionOrderSearch {
             List<Reasoned<WriteOrder>> cycle = order.add(dependency, writes);
             if (!cycle.isEmpty()) {
                 remove(writes);
-                return cycle;
+                return tightened(cycle);
             }
         }
         return List.of();
+    }
+
+    private List<Reasoned<WriteOrder>> tightened(List<Reasoned<WriteOrder>> cycle) {
+        Map<Dependency, Reasoned<WriteOrder>> edges = new LinkedHashMap<>();
+        cycle.forEach(edge -> edges.put(edge.dependency(), edge));
+        return dependencies.tightened(List.copyOf(edges.keySet())).stream()
+                .map(each -> edges.getOrDefault(each, new Reasoned<>(each, null)))
+                .toList();
     }
 
     private void remove(WriteOrder writes) {
@@ -202,11 +222,12 @@ final class VersionOrderSearch {
         return all;
     }
 
-    /** Each order on the last cycle has another cycle against its reverse. Shows one whose writes follow real time, and the mildest. */
+    /** Each order on the last cycle has another cycle against its reverse. Shows the first that is easy to follow: its writes agree
+     * with real time, and a read has a part in it. */
     private void logRefutation(List<Reasoned<WriteOrder>> last) {
         List<Dependency> cycle = Stream.concat(Stream.of(last), reasons(last).map(reason -> reason.otherwise))
                 .max(Comparator.comparing(this::followsRealTime)
-                        .thenComparing(each -> AnomalyKind.of(explained(each, last))))
+                        .thenComparing(each -> DependencyKind.RW.countIn(explained(each, last)) > 0))
                 .map(each -> explained(each, last))
                 .orElseThrow();
         AnomalyKind kind = AnomalyKind.of(cycle);
@@ -229,8 +250,9 @@ final class VersionOrderSearch {
         return cycle.stream().flatMap(edge -> Stream.ofNullable(edge.reason()));
     }
 
-    private List<Dependency> explained(List<Reasoned<WriteOrder>> cycle, List<Reasoned<WriteOrder>> againstGuess) {
-        return dependencies.tightened(cycle.stream()
+    private static List<Dependency> explained(
+            List<Reasoned<WriteOrder>> cycle, List<Reasoned<WriteOrder>> againstGuess) {
+        return cycle.stream()
                 .map(edge -> {
                     WriteOrder reason = edge.reason();
                     if (reason == null) {
@@ -238,9 +260,8 @@ final class VersionOrderSearch {
                     }
                     List<Reasoned<WriteOrder>> otherwise = reason.otherwise.isEmpty() ? againstGuess : reason.otherwise;
                     return edge.dependency()
-                            .orElse(dependencies.tightened(
-                                    otherwise.stream().map(Reasoned::dependency).toList()));
+                            .orElse(otherwise.stream().map(Reasoned::dependency).toList());
                 })
-                .toList());
+                .toList();
     }
 }

@@ -33,9 +33,11 @@ public record IsolationResult(
             List<String> explanation,
             List<Anomaly.CycleEdge> cycle,
             List<ShownOperation> witness) {
-        public boolean onCycle(ShownOperation transaction) { return cycle.stream().anyMatch(edge -> edge.from().equals(transaction.name())); }
+        public boolean onCycle(ShownOperation transaction) {
+            return cycle.stream().anyMatch(edge -> edge.from().equals(transaction.name()));
+        }
 
-/** Its name and its meaning, as a sentence. */
+        /** Its name and its meaning, as a sentence. */
         public String headline() {
             return "%s: %s.".formatted(name, meaning);
         }

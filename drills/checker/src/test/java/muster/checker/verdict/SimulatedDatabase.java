@@ -5,6 +5,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +106,9 @@ final class SimulatedDatabase {
             transaction.keys.add(writes[slot] / WRITES_PER_KEY * KEYS + slot);
             transaction.written.add(random.nextBoolean() ? 0 : 1 + writes[slot]++ % WRITES_PER_KEY);
         }
-        transaction.snapshot = time - (level == ConsistencyLevel.SERIALIZABLE ? random.nextInt(4 * CLIENTS) : 0);
+        // A transaction that only reads may go to a replica that is far behind.
+        int lag = Collections.max(transaction.written) == 0 ? 200 * CLIENTS : 4 * CLIENTS;
+        transaction.snapshot = time - (level == ConsistencyLevel.SERIALIZABLE ? random.nextInt(lag) : 0);
         return transaction;
     }
 

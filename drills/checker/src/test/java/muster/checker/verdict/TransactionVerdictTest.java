@@ -124,6 +124,15 @@ class TransactionVerdictTest {
     }
 
     @Test
+    void oneStaleReadAmongThousands_isInTheWitness() throws IOException {
+        StringBuilder edn = new StringBuilder(history("wx1; wx2, wx3"));
+        new SimulatedDatabase(false, ConsistencyLevel.STRICT_SERIALIZABLE, 1).write(2_000, edn);
+        assertThat(Histories.check(edn + history("rx1")).witness())
+                .hasSize(3)
+                .anyMatch(shown -> shown.operation().equals("r :x 1"));
+    }
+
+    @Test
     void halfOfATransaction_isToldWithTheWritesInTheirRealOrder() {
         assertThat(isolation(history("wx1 wy1; wx2 wy2, rx2 ry1"))
                         .violation()

@@ -31,7 +31,12 @@ public record ListAppendLevels() implements ListAppendWorkload {
             _ -> new ListAppendLevels());
 
     static final Variant READ_COMMITTED = level(
-            "READ COMMITTED", AnomalyKind.LOST_UPDATE, AnomalyKind.INTERNAL, AnomalyKind.G_SINGLE, AnomalyKind.G_NONADJACENT, AnomalyKind.G2_ITEM);
+            "READ COMMITTED",
+            AnomalyKind.LOST_UPDATE,
+            AnomalyKind.INTERNAL,
+            AnomalyKind.G_SINGLE,
+            AnomalyKind.G_NONADJACENT,
+            AnomalyKind.G2_ITEM);
     static final Variant REPEATABLE_READ = level("REPEATABLE READ", AnomalyKind.G2_ITEM);
     static final Variant SERIALIZABLE = level("SERIALIZABLE");
 

@@ -137,7 +137,9 @@ interface ListAppendWorkload extends ComparedWorkload {
             String name,
             VariantResult.Builder result) {
         // The read that shows the order of a list may come much later than its cycle.
-anomaly.witness().stream().filter(shown -> anomaly.cycle().isEmpty() || anomaly.onCycle(shown)).forEach(shown -> result.show(judged.call(shown), shown.name(), shown.operation()));
+        anomaly.witness().stream()
+                .filter(shown -> anomaly.cycle().isEmpty() || anomaly.onCycle(shown))
+                .forEach(shown -> result.show(judged.call(shown), shown.name(), shown.operation()));
         result.dependencies(anomaly)
                 .conclude(anomaly.meaning())
                 .instanceOf(name, "Committed transactions have the effect of one serial order.");
