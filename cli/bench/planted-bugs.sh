@@ -83,7 +83,7 @@ starters() {
 
 planted='votes-twice forgets-vote forgets-at-restart no-majority elects-once isolated-reads never-resends mod-n ignores-clocks
     stale-counter no-cas right-counter fades gives-up dies floods echoes-first counts-in-memory tells-all-twice own-offsets own-registers
-    local-reads starters'
+    local-reads one-node starters'
 [ "$#" -gt 0 ] || set -- "$tree"/drills/catalog/node-*.yaml "$tree"/drills/catalog/dynamo-*.yaml ring planted
 # shellcheck disable=SC2046 # the cases are words
 case " $* " in *' planted '*) set -- $(for each; do if [ "$each" = planted ]; then echo "$planted"; else basename "$each"; fi; done) ;; esac
@@ -110,6 +110,7 @@ for each; do
         own-offsets) bug 'Give out each offset once' run node-kafka ;;
         own-registers) bug 'lost-update' run node-txn --consistency snapshot-isolation ;;
         local-reads) bug 'G-single-realtime' run node-txn --set kind=txn-list-append ;;
+        one-node) in_own_lab count "$each" "$rounds" 0 holds run node-txn --nodes 1 ;;
         tells-all-twice) in_own_lab bug 'send too much' run node-broadcast-cost ;;
         node-broadcast-cost) in_own_lab count "$each" "$rounds" 0 holds run "$each" ;;
         # A flood leaves no evidence for a verdict, so the run is undecided.

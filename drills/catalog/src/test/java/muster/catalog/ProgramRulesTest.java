@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import muster.catalog.error.CatalogError;
 import muster.engine.drill.Step;
+import muster.engine.error.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,16 @@ class ProgramRulesTest {
     }
 
     @Test
+void field_isReplacedInTheTextThatARunStores() {
+ SourcedDrill drill = DrillReader.read(Samples.SHIPPED.resolve("node-txn.yaml"));
+ SourcedDrill lists = DrillReader.withField(drill, "kind", "txn-list-append");
+
+ assertThat(DrillReader.ofText("stored", lists.text()).drill().workload().kind()).isEqualTo("txn-list-append");
+ assertThatThrownBy(() -> DrillReader.withField(drill, "median", "1s")).satisfies(ExpectedError.error(CatalogError.FIELD_NOT_REPLACED));
+ assertThatThrownBy(() -> DrillReader.withField(drill, "consistency", "eventual")).satisfies(ExpectedError.error(CatalogError.INVALID_DRILL));
+}
+
+@Test
     void hold_changesTheLengthOfTheProvocation() {
         SourcedDrill held = DrillReader.withHold(
                 DrillReader.read(Samples.SHIPPED.resolve("etcd-lock-fencing.yaml")), Duration.ofSeconds(1));

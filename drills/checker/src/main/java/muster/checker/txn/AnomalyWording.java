@@ -49,7 +49,7 @@ final class AnomalyWording {
                                 : ", and %s %s. A list only grows at its end, but %s."
                                         .formatted(owner(other), act(other), fork(read, other));
                     case LOST_UPDATE ->
-                        " and %s. %s read the same and %s. Both committed, and neither saw the other."
+                        " and %s. %s read the same and %s. Both committed."
                                 .formatted(act(table.nextWrite(read)), owner(other), act(table.nextWrite(other)));
                     case INTERNAL ->
                         ". Earlier it %s, and its own steps do not lead from there to this result."

@@ -122,7 +122,7 @@ public record StudyProgress(String schema, long done, long total, List<Item> ite
                 new Found(
                         List.of(),
                         offer(evidence, "To repeat the analysis of PostgreSQL", StudyItem.LIST_APPEND) + "; "
-                                + offer(evidence, "for that of etcd 3.4.3", StudyItem.FENCING),
+                                + offer(evidence, "to repeat the finding on etcd 3.4.3", StudyItem.FENCING),
                         item.command());
             case EXACTLY_ONCE ->
                 new Found(
