@@ -46,16 +46,19 @@ class ProgramRulesTest {
     }
 
     @Test
-void field_isReplacedInTheTextThatARunStores() {
- SourcedDrill drill = DrillReader.read(Samples.SHIPPED.resolve("node-txn.yaml"));
- SourcedDrill lists = DrillReader.withField(drill, "kind", "txn-list-append");
+    void field_isReplacedInTheTextThatARunStores() {
+        SourcedDrill drill = DrillReader.read(Samples.SHIPPED.resolve("node-txn.yaml"));
+        SourcedDrill lists = DrillReader.withField(drill, "kind", "txn-list-append");
 
- assertThat(DrillReader.ofText("stored", lists.text()).drill().workload().kind()).isEqualTo("txn-list-append");
- assertThatThrownBy(() -> DrillReader.withField(drill, "median", "1s")).satisfies(ExpectedError.error(CatalogError.FIELD_NOT_REPLACED));
- assertThatThrownBy(() -> DrillReader.withField(drill, "consistency", "eventual")).satisfies(ExpectedError.error(CatalogError.INVALID_DRILL));
-}
+        assertThat(DrillReader.ofText("stored", lists.text()).drill().workload().kind())
+                .isEqualTo("txn-list-append");
+        assertThatThrownBy(() -> DrillReader.withField(drill, "median", "1s"))
+                .satisfies(ExpectedError.error(CatalogError.FIELD_NOT_REPLACED));
+        assertThatThrownBy(() -> DrillReader.withField(drill, "consistency", "eventual"))
+                .satisfies(ExpectedError.error(CatalogError.INVALID_DRILL));
+    }
 
-@Test
+    @Test
     void hold_changesTheLengthOfTheProvocation() {
         SourcedDrill held = DrillReader.withHold(
                 DrillReader.read(Samples.SHIPPED.resolve("etcd-lock-fencing.yaml")), Duration.ofSeconds(1));

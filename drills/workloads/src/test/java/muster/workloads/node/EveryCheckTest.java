@@ -19,7 +19,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryCheckTest {
 
     private static List<CheckCase> cases() {
-        return Stream.of(StoreCheckCases.all(), ApplicationCheckCases.all(), ProgramCheckCases.all(), NodeExercisesTest.cases())
+        return Stream.of(
+                        StoreCheckCases.all(),
+                        ApplicationCheckCases.all(),
+                        ProgramCheckCases.all(),
+                        NodeExercisesTest.cases())
                 .flatMap(List::stream)
                 .toList();
     }
