@@ -101,11 +101,13 @@ if [ "$(id -u)" != 0 ]; then
         answer 2 'Which member' m2
         answer 2 'What happened' a
         within 60 printed 'Repair it'
-        "$muster" lab up >/dev/null 2>&1
+        "$muster" lab up >"$scratch/lab up" 2>&1
+        echo 'sh "$SERVER_SCRIPT" start m2' | setsid -w "$muster" lab shell m2 >/dev/null 2>&1
         press_enter 'and press Enter: \|check again: ' 'again: muster practice'
     ) | script -qec "'$muster' practice --seed 59" /dev/null >"$scratch/out" 2>&1
     check "a person finds and repairs a failure, and gets the times" all 'printed "You repaired it"' 'printed "m2: its process ended"' 'printed "1 wrong"' \
         'printed "muster runbook etcd-.* --site lab"'
+    check "lab up leaves the repair to the person" grep -q 'm2 .*NOT RUNNING' "$scratch/lab up"
     # Enter runs the next command of the page.
     : >"$scratch/out"
     press_enter 'Enter runs it' 'and verified it\|ended the\|recovered the lab\|recovery failed' |

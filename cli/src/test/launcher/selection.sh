@@ -26,7 +26,7 @@ installations|cluster|23|installation|recoveries and runbooks on both kinds of K
 lab-k3s|cluster|2||a lab with one K3s server|cluster|systemd-nspawn debootstrap
 catalog|full|20||every drill for the lab once, with shortened times|lab|
 pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium
-tutorials|full|5||the commands of the tutorials, as printed|lab|
+tutorials|full|5||the commands of the tutorials, as printed|lab|python3
 catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster|'
 
 # stage_field NAME text|lane|needs: prints that column of the stage.

@@ -172,7 +172,10 @@ stage_pages() {
     require_reports "$home" pages pages
 }
 
-stage_tutorials() { as_user tutorials.sh; }
+stage_tutorials() {
+    require verify "$installing" python3 || fail 1 "the stage tutorials lacks Python"
+    as_user tutorials.sh
+}
 
 stage_catalog_k3s() {
     enter_cluster || return 0

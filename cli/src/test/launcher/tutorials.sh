@@ -1,6 +1,7 @@
 #!/bin/sh
 # Types the commands of each tutorial as printed, as a new user: tutorials.sh TREE [PAGE...], where TREE is a built copy.
-# A tutorial is a page under docs/ with blocks fenced as "sh". Prints the failed checks, then "launcher: N passed, N failed".
+# A tutorial is a page under docs/ with blocks fenced as "sh". A block whose fence also names a file is saved as that file.
+# Prints the failed checks, then "launcher: N passed, N failed".
 set -u
 tree=$1
 shift
@@ -24,7 +25,7 @@ worked() {
 
 [ "$#" -gt 0 ] || set -- "$tree"/docs/*.md
 for page; do
-    awk '/^```/ { typed = $0 == "```sh"; next } typed && NF' "$page" >"$scratch/commands"
+    awk '/^```/ { typed = $0 == "```sh"; file = $2; next } file { print >file } typed && NF' "$page" >"$scratch/commands"
     while IFS= read -r line <&7; do
         run sh -c "$line" 7<&-
         check "${page##*/}: $line" worked "$line"

@@ -65,6 +65,7 @@ public final class Commands {
 
             Learn about your own cluster, without breaking it:
               muster status                    is it healthy, and what may still fail?
+              muster impact                    which applications would a lost node stop?
               muster backup verify             does a backup restore?
 
             Follow the study plan:

@@ -73,14 +73,9 @@ class EveryRunTest {
         Map<String, String> pages = new TreeMap<>();
         pages.put("terminal", Typed.muster(state, Map.of(), "runs", "show").out());
         Typed.muster(state, Map.of(), "history");
-        assertThat(Typed.muster(
-                                state,
-                                Map.of(),
-                                "share",
-                                "--out",
-                                state.resolve("shared.html").toString())
-                        .exit())
-                .isZero();
+        Typed shared = Typed.muster(
+                state, Map.of(), "share", "--out", state.resolve("shared.html").toString());
+        assertThat(shared.exit()).as(shared.err()).isZero();
         for (Path page : List.of(
                 folder.report("html"),
                 folder.report("md"),
@@ -101,7 +96,7 @@ class EveryRunTest {
         pages.put("adr", record(run, state));
 
         Figure own = new RunFigures(run.findings()).storeOutage().orElseThrow();
-        String figure = Pattern.quote(own.bounds()) + "(?: more| nothing could be written|\\))?";
+        String figure = Pattern.quote(own.bounds()) + "(?: ± \\S+ m?s| more| nothing could be written|\\))?";
         pages.forEach((name, page) -> {
             String text = page.replaceAll("\\s+", " ");
             switch (own.verdict()) {

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import muster.engine.command.ForeignText;
 import muster.engine.error.UserException;
 import muster.engine.evidence.Evidence;
@@ -23,6 +25,8 @@ import muster.pages.error.PageError;
  * report's own words therefore remain unchanged, even if a node has the same name as one of them.
  */
 public final class SharedReport {
+
+    private static final Pattern COMMAND_NAME = Pattern.compile("\\{[a-z0-9-]+}");
 
     private final SharedRun run;
     private final Path scratch;
@@ -71,10 +75,19 @@ public final class SharedReport {
     /** Returns the report with meaningless texts in place of all texts from the evidence. What remains are the report's own words. */
     private String fixedText() throws IOException {
         Map<String, String> blanks = new HashMap<>();
-        return render("blank", text -> blanks.computeIfAbsent(text, _ -> "x" + blanks.size()))
+        return render("blank", text -> blanks.computeIfAbsent(text, _ -> "x" + blanks.size() + commandNames(text)))
                 + Arrays.stream(IdentifierKind.values())
                         .map(IdentifierKind::prefix)
                         .toList();
+    }
+
+    /** A name in braces stands for a command of Muster's own, whose paths identify nobody. */
+    private static String commandNames(String text) {
+        return COMMAND_NAME
+                .matcher(text)
+                .results()
+                .map(name -> "\n" + name.group())
+                .collect(Collectors.joining());
     }
 
     private String render(String name, UnaryOperator<String> replace) throws IOException {

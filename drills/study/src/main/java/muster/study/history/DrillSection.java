@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
@@ -100,6 +101,10 @@ record DrillSection(
                 .map(Measurement::figure)
                 .map(figure -> figure.decided()
                         ? Entry.styled(figure.text(), "value")
+                                .withNote(
+                                        indicator == Indicator.WRITE_OUTAGE
+                                                ? Objects.requireNonNullElse(run.division(), "")
+                                                : "")
                         : Entry.styled(figure.bounds(), "value").withNote("undecided: " + figure.reason()))
                 .orElseGet(() -> Entry.styled("not measured", "value"));
     }
