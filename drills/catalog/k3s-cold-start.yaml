@@ -48,6 +48,6 @@ runbook:
     - do: Switch on the network and the storage first, then all servers. Do not reset etcd while servers are only slow.
     - do: Start K3s, now and at every boot.
       where: each
-      change: systemctl enable --now --no-block k3s
+      change: "{etcd-start}"
   verify: [k3s-healthy]
   after: Set the firmware of each machine to switch on when the power returns.

@@ -56,7 +56,9 @@ runbook:
   mitigate:
     - do: Make sure that the node is off, by its power switch. Otherwise two pods may write to one volume.
     - do: Release its pods and volumes. This deletes the pods, and cannot be undone.
-      change: kubectl taint node "$NODE" --overwrite node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+      change: |
+        kubectl get node "$NODE" | grep -w NotReady || refuse "$NODE is not lost"
+        kubectl taint node "$NODE" --overwrite node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     - do: When the node is repaired and the pods have moved, let it take pods again.
       change: kubectl taint node "$NODE" node.kubernetes.io/out-of-service-
   verify:

@@ -23,6 +23,7 @@ import muster.engine.cluster.FakeStore;
 import muster.engine.cluster.Shell;
 import muster.engine.drill.Drill;
 import muster.engine.error.EngineError;
+import muster.engine.evidence.Event;
 import muster.engine.evidence.RunFolder;
 import muster.engine.evidence.StateFolder;
 import muster.engine.fault.ScriptedSite;
@@ -64,7 +65,7 @@ class ProbedRunTest {
 
     private final AtomicInteger failuresLeft = new AtomicInteger();
     private final ScriptedSite site = new ScriptedSite(3, script -> {
-        if (script.startsWith("inject")) {
+        if (script.startsWith("inject") && failuresLeft.get() <= 0) {
             failuresLeft.set(30);
             await().atMost(Duration.ofMinutes(1)).until(() -> failuresLeft.get() < 10);
         }
@@ -100,11 +101,12 @@ class ProbedRunTest {
     }
 
     @Test
-    void probeThatFailsAtTheStart_stopsTheDrill() {
+    void probeThatFailsAtTheStart_stopsTheDrill_orIsNotAwaited() throws Exception {
         failuresLeft.set(Integer.MAX_VALUE);
 
         assertThatThrownBy(() -> run(CalmWait.USUAL)).satisfies(error(EngineError.PROBE_NOT_STEADY));
         assertThat(site.asked()).isEmpty();
+        assertThat(run(null).evidence().events(Event.RedundancyMissed.class)).isEmpty();
     }
 
     @Test

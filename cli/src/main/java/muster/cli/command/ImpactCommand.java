@@ -80,7 +80,10 @@ public final class ImpactCommand extends MusterCommand {
         if (format.json()) {
             Json.writeIndented(report, stdout());
         } else {
-            stdout().print(new ImpactScreen(terminal().outStyle()).show(report, cluster));
+            stdout().print(new ImpactScreen(terminal().outStyle())
+                    .show(
+                            report,
+                            cluster.added() ? null : cluster.kubeconfig().file().toString()));
         }
         if (html != null) {
             ImpactPage.write(report, html);

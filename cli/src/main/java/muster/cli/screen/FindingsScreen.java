@@ -124,7 +124,7 @@ public final class FindingsScreen {
     private static String describe(ProbeResult probe) {
         return "%s: %s".formatted(probe.name(), probe.summary())
                 + (probe.failed() == 0 ? "" : "; %s failed: %s".formatted(probe.failedCalls(), probe.failure()))
-                + (probe.predicted() == null
+                + (probe.predicted() == null || probe.asPredicted() == null
                         ? ""
                         : "; predicted %s: %s".formatted(probe.predicted().describe(), probe.asPredicted()));
     }

@@ -9,7 +9,6 @@ import muster.engine.application.ApplicationImpact;
 import muster.engine.application.ApplicationImpact.Remedy;
 import muster.engine.application.ImpactReport;
 import muster.engine.command.Suggestion;
-import muster.sites.K3sCluster;
 import org.jspecify.annotations.Nullable;
 
 /** Shows what each loss costs, then the changes that would help, each once under its number, and then how to test the prediction. */
@@ -26,8 +25,12 @@ public final class ImpactScreen {
         this.style = style;
     }
 
-    /** Returns the text to print. */
-    public String show(ImpactReport report, K3sCluster cluster) {
+    /**
+     * Returns the text to print.
+     *
+     * @param kubeconfig the file of a cluster that is no site; else null
+     */
+    public String show(ImpactReport report, @Nullable String kubeconfig) {
         report.losses().forEach(this::loss);
         if (!remedies.isEmpty()) {
             heading("What would help");
@@ -39,14 +42,12 @@ public final class ImpactScreen {
         }
         heading("To test this on " + report.site());
         report.notes().forEach(note -> add("note", note));
-        String site = cluster.added() ? cluster.name() : "home";
-        if (!cluster.added()) {
+        String site = kubeconfig == null ? report.site() : "home";
+        if (kubeconfig != null) {
             add("site", "Drills need a K3s site:");
             command(Suggestion.of(
                             "muster site add %s --kubeconfig %s --context %s --ssh ~/.ssh/config",
-                            site,
-                            cluster.kubeconfig().file(),
-                            cluster.kubeconfig().context())
+                            site, kubeconfig, report.site())
                     .text());
         }
         add(

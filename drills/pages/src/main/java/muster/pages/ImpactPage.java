@@ -65,11 +65,11 @@ public final class ImpactPage {
         }
         String sentence = losses.size() == 1
                 ? losses.getFirst().sentence()
-                : "The %s of one node can stop %d of %s.%s"
+                : "%d of %s would stop with the %s of some node.%s"
                         .formatted(
-                                report.drain() ? "drain" : "loss",
                                 stopping,
                                 Quantities.count(applications, "application"),
+                                report.drain() ? "drain" : "loss",
                                 report.hasUnknown() ? " Some answers are unknown." : "");
         var _ = PageFile.put(
                 file,

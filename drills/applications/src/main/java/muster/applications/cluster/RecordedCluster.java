@@ -181,4 +181,9 @@ public final class RecordedCluster {
                 ? object(ObjectKind.REPLICA_SETS, pod.owner())
                 : MissingNode.getInstance();
     }
+
+    /** True if the template of a pod sets its node, past the scheduler. */
+    public boolean namesItsNode(RecordedPod pod) {
+        return replicaSet(pod).at("/spec/template/spec").has("nodeName");
+    }
 }

@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public record ApplicationTargets(
         @Nullable String application, @Nullable String node) {
 
-    public static final ApplicationTargets OF_THE_DRILL = new ApplicationTargets(null, null);
-
     /** Locates these targets. Without any application, a node is the one with the most pods. */
     Drill locate(Drill drill, RecordedCluster cluster, Collection<ProbeRoute> probes) {
         return drill.withTargets(target -> target instanceof Target.OfApplication of

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import muster.applications.cluster.Application;
 import muster.applications.cluster.ObjectKind;
 import muster.applications.cluster.RecordedCluster;
+import muster.applications.cluster.RecordedNode;
 import muster.applications.cluster.RecordedPod;
 import muster.engine.application.ApplicationImpact;
 import muster.engine.application.ApplicationImpact.Effect;
@@ -328,10 +329,11 @@ final class PodReplacement {
                 : model.budgets().blocker(pod);
     }
 
-    /** A killed pod leaves its own place free, so it needs no other. */
+    /** A killed pod leaves its own place free, so it needs no other. Neither does one that a cordon cannot keep away. */
     private boolean isReplaced(RecordedPod pod) {
         boolean stays = disruption.isLoss()
-                && (pod.toleration().isEmpty() || pod.ownerKind().equals("StatefulSet"));
+                ? (pod.toleration().isEmpty() || pod.ownerKind().equals("StatefulSet"))
+                : (pod.tolerates(RecordedNode.Taint.CORDON) || cluster.namesItsNode(pod));
         return disruption.kind() != Disruption.Kind.POD_KILL
                 && taken.contains(pod.name())
                 && !stays

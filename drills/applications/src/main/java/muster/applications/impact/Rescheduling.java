@@ -182,7 +182,7 @@ final class Rescheduling {
         PodVolume.of(cluster, pod)
                 .forEach(volume -> filters.add(new Filter(
                         Rule.VOLUME, "its volume " + volume.name() + " is on " + pod.node(), volume::reachableFrom)));
-        if (cluster.replicaSet(pod).at("/spec/template/spec").has("nodeName")) {
+        if (cluster.namesItsNode(pod)) {
             filters.add(new Filter(
                     Rule.NODE_NAME,
                     "its nodeName is " + pod.node(),

@@ -240,6 +240,13 @@ class ForecastTest {
     }
 
     @Test
+    void podWithANodeName_returnsToItsCordonedNode() throws Exception {
+        cluster.deployment("web", "nodeName:'n2'", "n2");
+
+        assertThat(answer("web", Disruption.drain(List.of("n2")))).startsWith("down up to 30 s");
+    }
+
+    @Test
     void longList_isReadToItsLastPage() throws Exception {
         cluster.deployment("many", "", Collections.nCopies(600, "n1").toArray(String[]::new))
                 .deployment("web", "", "n2");

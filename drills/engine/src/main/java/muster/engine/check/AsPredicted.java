@@ -79,7 +79,11 @@ public record AsPredicted() implements Check {
                 .orElse(evidence.journal().getLast())
                 .atNanos();
         Interval fault = new Interval(Objects.requireNonNull(first.injected()).fromNanos(), recovery);
-        long effective = Objects.requireNonNull(first.verified()).toNanos()
+        long effective = evidence.events(Event.FaultVerified.class).stream()
+                        .mapToLong(verified -> verified.proof().toNanos())
+                        .filter(at -> at < recovery)
+                        .max()
+                        .orElse(recovery)
                 + predicted.servesFor().toNanos();
         List<String> pods = evidence.events(Event.ClusterStateChanged.class).reversed().stream()
                 .filter(change ->

@@ -75,8 +75,7 @@ public record ProbeMeasurement(
 
     /** Describes the worst outage. */
     public String describe() {
-        return worst().map(
-                        outage -> outage.stray() ? Quantities.count(failed(), "call") + " failed" : outage.describe())
+        return worst().map(outage -> outage.stray() ? "only stray failures" : outage.describe())
                 .orElse("no call failed");
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the most frequent error in its worst outage
  * @param afterRecovery from the start of the recovery to the end of its worst outage; null if that had ended before, or never did
  * @param predicted what was stored before the fault; null if nothing was
- * @param asPredicted the verdict on that
+ * @param asPredicted the verdict on that; null unless the drill expects it
  * @param lane its periods as {@code answers}, {@code partly} and {@code fails}
  */
 public record ProbeResult(
@@ -46,11 +46,14 @@ public record ProbeResult(
         @Nullable VerdictKind asPredicted,
         List<Findings.RolePeriod> lane) {
 
-    static List<ProbeResult> of(Evidence evidence) {
-        return evidence.probes().stream().map(probe -> of(evidence, probe)).toList();
+    static List<ProbeResult> of(Evidence evidence, List<Findings.CheckResult> verdicts) {
+        boolean judged = verdicts.stream().anyMatch(each -> each.check().equals(new AsPredicted().id()));
+        return evidence.probes().stream()
+                .map(probe -> of(evidence, probe, judged))
+                .toList();
     }
 
-    private static ProbeResult of(Evidence evidence, ProbeCalls probe) {
+    private static ProbeResult of(Evidence evidence, ProbeCalls probe, boolean judged) {
         ProbeMeasurement seen = ProbeMeasurement.of(probe, evidence);
         List<ProbeOutage> outages = seen.outages();
         Figure outage = Figure.between(Figure.Unit.NANOSECONDS, seen.leastNanos(), seen.mostNanos());
@@ -70,12 +73,15 @@ public record ProbeResult(
                                 outages.getLast().window().toNanos()),
                 seen.worst().map(ProbeOutage::failure).orElse(null),
                 seen.worst()
-                        .filter(each -> !each.stray())
+                        .filter(each -> !each.stray() && each.leastNanos() > 0)
                         .map(ProbeOutage::ended)
                         .flatMap(end -> sinceRecovery(evidence, end))
                         .orElse(null),
                 predicted.map(ProbePrediction::impact).orElse(null),
-                predicted.map(_ -> AsPredicted.judge(evidence, seen).kind()).orElse(null),
+                predicted
+                        .filter(_ -> judged)
+                        .map(_ -> AsPredicted.judge(evidence, seen).kind())
+                        .orElse(null),
                 lane(probe.calls()));
     }
 

@@ -18,7 +18,7 @@ final class ProbeSentences {
 
     /** Adds them to the sentences about the store. They come first if the drill was about the applications, and the store broke no check. */
     static String around(String ofStore, Evidence evidence, List<Findings.CheckResult> verdicts, Outage outage) {
-        List<ProbeResult> probes = ProbeResult.of(evidence);
+        List<ProbeResult> probes = ProbeResult.of(evidence, verdicts);
         if (probes.isEmpty()) {
             return ofStore;
         }

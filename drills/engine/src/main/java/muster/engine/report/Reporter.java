@@ -109,7 +109,7 @@ public final class Reporter {
                 outage.account().orElse(null),
                 TwoLeaders.of(evidence, accounting).orElse(null),
                 RunLoad.of(drill.load(), evidence),
-                ProbeResult.of(evidence),
+                ProbeResult.of(evidence, verdicts),
                 Findings.ANALYSIS);
         return new Report(drill, evidence, findings);
     }

@@ -38,7 +38,7 @@ final class KnownPrograms {
                     alarm check compaction defrag del endpoint get lease member move-leader put snapshot version watch"""),
             "kubectl",
             words("""
-                    annotate apply cnpg config cordon create delete describe drain edit exec get label logs patch rollout run scale top uncordon
+                    annotate apply cnpg config cordon create delete describe drain edit exec get label logs patch rollout run scale top taint uncordon
                     version wait"""),
             "systemctl",
             words("""

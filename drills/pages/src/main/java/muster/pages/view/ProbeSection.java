@@ -61,7 +61,7 @@ final class ProbeSection {
                 "Your applications",
                 List.of(
                         new PageBlock.Paragraph(
-                                "Each call had a new connection, and was not repeated. An outage lasts while all or some calls fail; stray failures do not stretch it."),
+                                "Each call to an application had a new connection, and was not repeated. An outage lasts while all or some calls fail; stray failures do not stretch it."),
                         new PageBlock.TableBlock(table.build()))));
     }
 }

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import muster.engine.application.ApplicationEvent;
 import muster.engine.application.ProbePrediction;
@@ -22,6 +24,7 @@ import muster.engine.run.monitor.ClusterStatePoller;
 import muster.engine.run.monitor.Journal;
 import muster.engine.run.monitor.LiveStats;
 import muster.engine.run.monitor.RunClock;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the probes of one run, each with its own history on the run's clock, and records what concerns the applications. */
 public final class ProbeWorkloads implements AutoCloseable {
@@ -37,6 +40,7 @@ public final class ProbeWorkloads implements AutoCloseable {
     private final List<WorkloadRunner> loads = new ArrayList<>();
     private final Map<String, Integer> recentFailures = new HashMap<>();
     private final Map<String, String> failing = new TreeMap<>();
+    private @Nullable Set<String> failedBeforeFault;
     private Optional<String> earlierFailure = Optional.empty();
 
     public ProbeWorkloads(RunApplications applications, Journal journal, RunClock clock) {
@@ -79,9 +83,10 @@ public final class ProbeWorkloads implements AutoCloseable {
         }
     }
 
-    /** Describes the probes that fail now; empty if all answer. */
+    /** Describes the probes that fail now, but for those that did so before the first fault; empty if there is none. */
     public synchronized Optional<String> failure() {
         return failing.entrySet().stream()
+                .filter(each -> failedBeforeFault == null || !failedBeforeFault.contains(each.getKey()))
                 .map(each -> "the probe %s fails: %s".formatted(each.getKey(), each.getValue()))
                 .reduce((one, other) -> one + "; " + other);
     }
@@ -98,6 +103,9 @@ public final class ProbeWorkloads implements AutoCloseable {
 
     /** Stores the prediction for a fault that is about to be injected. */
     public void predict(Fault fault, List<Member> targets, LeadershipView view) throws InterruptedException {
+        synchronized (this) {
+            failedBeforeFault = Objects.requireNonNullElse(failedBeforeFault, Set.copyOf(failing.keySet()));
+        }
         List<ProbePrediction> predictions = applications.predict(fault, targets, view);
         if (!predictions.isEmpty()) {
             note(new ApplicationEvent.ImpactPredicted(predictions));
