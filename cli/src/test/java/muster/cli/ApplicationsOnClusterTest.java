@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
 import muster.engine.application.ApplicationImpact;
@@ -93,11 +94,13 @@ final class ApplicationsOnClusterTest {
 
     @AfterEach
     void removeApplications() throws Exception {
-        TestApplications.removeAll();
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(TestApplications::removeAll);
     }
 
     @Test
-    void nodeOutage_costsWhatWasPredicted_unlessSomethingIsHidden() throws Exception {
+    void nodeOutage_costsWhatWasPredicted_unlessAnImageIsMissing() throws Exception {
         sh(
                 idle,
                 "ctr -a /run/k3s/containerd/containerd.sock -n k8s.io images tag --force docker.io/library/busybox:1.37 docker.io/library/only-on:"
@@ -113,12 +116,7 @@ final class ApplicationsOnClusterTest {
                 web("selector", SHORT + "nodeSelector: {kubernetes.io/hostname: %s},".formatted(idle)),
                 web("image", SHORT).replace("busybox:1.37", "only-on:" + idle),
                 withBudget("budget"));
-        deploy(
-                other,
-                twice(web("spread", SHORT)),
-                web("elsewhere", SHORT),
-                web("hidden", SHORT)
-                        .replace("exec httpd -f", "exec nc -ll -p 80 -e timeout 2 nc $ONE_SERVICE_HOST 80"));
+        deploy(other, twice(web("spread", SHORT)), web("elsewhere", SHORT));
         List<String> words = run(
                 "k3s-node-outage",
                 holder,
@@ -131,11 +129,10 @@ final class ApplicationsOnClusterTest {
                 "selector",
                 "image",
                 "budget",
-                "elsewhere",
-                "hidden");
-        words.addAll(List.of("--probe", "address=" + url("elsewhere", idle), "--hold", "400s"));
+                "elsewhere");
+        words.addAll(List.of("--probe=address=" + url("elsewhere", idle), "--hold", "390s"));
 
-        Findings report = confirmed(words);
+        Findings report = confirmed(lightened(words));
 
         Stream.of("one", "both", "budget")
                 .forEach(probe -> assertFits(report, probe, "down 60 s to 110 s", "tolerates 20 s"));
@@ -144,22 +141,24 @@ final class ApplicationsOnClusterTest {
         assertFits(report, "elsewhere", "unaffected", "keeps");
         Map.of("stateful", "StatefulSet", "volume", "volume", "selector", "selector", "address", "address")
                 .forEach((probe, reason) -> assertFits(report, probe, UNTIL_NODE, reason));
-        assertThat(Stream.of("image", "hidden")
-                        .map(probe -> probe(report, probe).asPredicted()))
-                .containsOnly(VerdictKind.BROKEN);
-        assertThat(check(report, "as-predicted").toString()).contains("ErrImageNeverPull", "hidden dependency");
+        assertThat(probe(report, "image").asPredicted()).isEqualTo(VerdictKind.BROKEN);
+        assertThat(check(report, "as-predicted").toString()).contains("ErrImageNeverPull");
     }
 
     @Test
-    void lossOfTheLeaseHolder_takesLonger_andAShortFaultIsUndecided() throws Exception {
+    void lossOfTheLeaseHolder_takesLonger_andShowsAHiddenDependency() throws Exception {
         deploy(holder, web("one", SHORT), web("usual", ""));
-        List<String> words = run("k3s-node-outage", other, "one", "usual");
+        deploy(idle, TestApplications.callingOne("hidden"));
+        List<String> words = run("k3s-node-outage", other, "one", "usual", "hidden");
         words.addAll(List.of("--hold", "150s"));
 
-        Findings report = confirmed(words);
+        Findings report = confirmed(lightened(words));
 
         assertFits(report, "one", "down 80 s to 145 s", "1 replica");
-        assertThat(probe(report, "usual").asPredicted()).isEqualTo(VerdictKind.UNDECIDED);
+        assertThat(probe(report, "usual").asPredicted())
+                .as("the fault is too short")
+                .isEqualTo(VerdictKind.UNDECIDED);
+        assertThat(check(report, "as-predicted").why()).contains("hidden: predicted unaffected", "hidden dependency");
     }
 
     @Test
@@ -337,6 +336,25 @@ final class ApplicationsOnClusterTest {
         return words;
     }
 
+    /** Moves the probes into a copy of the drill, at a rate that one machine can serve. The copy awaits nothing, because one application never returns. */
+    private static List<String> lightened(List<String> words) throws IOException {
+        String probes = words.stream()
+                .filter(word -> word.startsWith("--probe="))
+                .map(word -> word.replaceFirst("--probe=(.*)=(.*)", "  - {name: $1, url: '$2', rate: 2/s}\n"))
+                .collect(Collectors.joining());
+        String file = words.get(1) + ".yaml";
+        String drill = Files.readString(Path.of("../drills/catalog", file))
+                .replace("30/s", "6/s")
+                .replace("steady: 10s", "steady: 3s")
+                .replaceFirst(".*- await.*\n.*\n", "");
+        words.removeIf(word -> word.startsWith("--probe="));
+        words.set(
+                1,
+                Files.writeString(state.resolve(file), drill + "probes:\n" + probes)
+                        .toString());
+        return words;
+    }
+
     /** Requires that the drill asks for a confirmation, adds that, and runs it. */
     private static Findings confirmed(List<String> words) throws Exception {
         Typed refused = typed(words.toArray(String[]::new));
@@ -344,7 +362,7 @@ final class ApplicationsOnClusterTest {
         assertThat(refused.exit()).isEqualTo(64);
         words.addAll(List.of("--confirm", "home"));
         Typed run = typed(words.toArray(String[]::new));
-        SoundRun.require(run, state, words.get(1));
+        SoundRun.require(run, state, words.get(1).replaceAll(".*/|\\.yaml", ""));
         return Json.read(Findings.class, run.out());
     }
 

@@ -54,6 +54,15 @@ final class TestApplications {
                         .formatted(name);
     }
 
+    /** Returns an application whose page fails if the Service "one" does. */
+    static String callingOne(String name) {
+        return web(name, SHORT)
+                .replace(
+                        "echo ok >index.html",
+                        "mkdir cgi-bin; (echo '#!/bin/sh'; echo timeout 2 wget -qO/dev/null http://$ONE_SERVICE_HOST/ '|| echo Status: 502 Bad';"
+                                + " echo 'echo Content-Type: text/plain; echo') >cgi-bin/index.cgi; chmod +x cgi-bin/*");
+    }
+
     static String twice(String manifest) {
         return manifest.replace("replicas: 1", "replicas: 2");
     }

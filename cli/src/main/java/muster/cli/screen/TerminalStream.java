@@ -31,13 +31,27 @@ public final class TerminalStream extends PrintStream {
     /** Receives all output as UTF-8, and passes it on at once. A character is never split between two calls. */
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        target.print(ascii.replace(printable(new String(bytes, offset, length, StandardCharsets.UTF_8))));
+        if (isPlainAscii(bytes, offset, length)) {
+            target.write(bytes, offset, length);
+        } else {
+            target.print(ascii.replace(printable(new String(bytes, offset, length, StandardCharsets.UTF_8))));
+        }
         target.flush();
     }
 
     @Override
     public void write(int single) {
         write(new byte[] {(byte) single}, 0, 1);
+    }
+
+    /** Filtering megabytes of JSON would take longer than computing them. */
+    private static boolean isPlainAscii(byte[] bytes, int offset, int length) {
+        for (int at = offset; at < offset + length; at++) {
+            if ((bytes[at] < ' ' && bytes[at] != '\n') || bytes[at] > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String printable(String text) {

@@ -28,7 +28,7 @@ final class Rescheduling {
 
     static final String NODE_AFFINITY = "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution";
 
-    /** The filters, in the order in which they are blamed. */
+    /** The filters, in the order in which they are blamed. From the anti-affinity on, pods compete with each other. */
     enum Rule {
         NO_NODE,
         VOLUME,
@@ -91,10 +91,7 @@ final class Rescheduling {
                 .filter(node -> node.ready() && !disruption.nodes().contains(node.name()))
                 .toList();
         displaced = pods.stream().map(RecordedPod::name).collect(Collectors.toSet());
-        Set<String> fitAlone = pods.stream()
-                .filter(pod -> nodeFor(pod).isPresent())
-                .map(RecordedPod::name)
-                .collect(Collectors.toSet());
+
         List<RecordedPod> waiting = new ArrayList<>(pods);
         waiting.sort(Comparator.comparingInt(RecordedPod::priority).reversed());
         // A pod may wait for the one that its affinity names.
@@ -103,7 +100,9 @@ final class Rescheduling {
             progress = waiting.removeIf(this::place);
         }
         waiting.forEach(pod -> obstacles.put(pod.name(), obstacle(pod)));
-        waiting.stream().filter(pod -> fitAlone.contains(pod.name())).forEach(this::markRivals);
+        waiting.stream()
+                .filter(pod -> obstacleOf(pod).orElseThrow().rule().compareTo(Rule.ANTI_AFFINITY) >= 0)
+                .forEach(this::markRivals);
     }
 
     /** Returns why a displaced pod may find no node; empty if it finds one. */
@@ -130,7 +129,7 @@ final class Rescheduling {
                 .findFirst();
     }
 
-    /** A pod that fits alone has lost its place to others here. In the cluster, any of them may lose. */
+    /** A pod that would fit without a node's new pods has lost its place to them here. In the cluster, any of them may lose. */
     private void markRivals(RecordedPod loser) {
         Obstacle order = new Obstacle(
                 Rule.RESOURCE,
