@@ -20,8 +20,8 @@ sound() {
     grep -q '"unhealed" : \[ \]' "$1" || { echo "    a fault was left open, or there is no report" && return 1; }
     verdicts "$1" | awk '
         function wrong() { print "    " $0; bad = 1 }
-        $1 ~ /^(lost-writes|losses-salvaged|restored-to-snapshot)$/ { accounted = 1 }
-        $1 ~ /^((secondary-)?lost-writes|losses-salvaged|restored-to-snapshot|fault-effective)$/ && $2 != "holds" { wrong() }
+        $1 ~ /^(lost-writes|losses-salvaged|restored-to-[a-z]+)$/ { accounted = 1 }
+        $1 ~ /^((secondary-)?lost-writes|losses-salvaged|restored-to-[a-z]+|fault-effective)$/ && $2 != "holds" { wrong() }
         $1 ~ /^(linearizable|bank|elements-stay|service-returns)$/ && $2 == "broken" { wrong() }
         $1 == "fault-effective" { effective = 1 }
         # A workload with variants has its own fault. "?" marks a variant that the machine was too slow to judge.

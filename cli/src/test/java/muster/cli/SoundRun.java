@@ -13,8 +13,13 @@ import java.util.Set;
 /** Asserts the verdicts of a real run that do not depend on the machine's speed. A slow machine may break a limit of time, or make it undecided. */
 final class SoundRun {
 
-    private static final Set<String> ACCOUNTING =
-            Set.of("lost-writes", "secondary-lost-writes", "losses-salvaged", "restored-to-snapshot");
+    private static final Set<String> ACCOUNTING = Set.of(
+            "lost-writes",
+            "secondary-lost-writes",
+            "losses-salvaged",
+            "restored-to-snapshot",
+            "restored-to-archive",
+            "restored-to-mark");
     private static final Set<String> NEVER_BROKEN =
             Set.of("linearizable", "bank", "elements-stay", "redundancy-returns");
 

@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import muster.checker.verdict.VerdictKind;
+import muster.engine.application.ApplicationImpact;
+import muster.engine.check.Quantities;
 import muster.engine.command.ForeignText;
 import muster.engine.error.Exit;
 import muster.engine.evidence.Passwords;
+import muster.engine.json.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,19 +22,38 @@ import org.jspecify.annotations.Nullable;
  *
  * @param worse one sentence for each figure that is worse than in earlier runs
  * @param undelivered why the POST failed; null if it did not
+ * @param stopped of {@code impact}: the most applications that one loss stops
  */
 public record JobResult(
         Instant ended,
         int exit,
         String sentence,
         List<String> worse,
-        @Nullable String undelivered) {
+        @Nullable String undelivered,
+        @Nullable Long stopped) {
+    private static final List<String> STOPS = Stream.of(ApplicationImpact.Effect.values())
+            .filter(ApplicationImpact.Effect::stops)
+            .map(effect -> StoredNames.kebab(effect.name()))
+            .toList();
+
     /** Takes the sentence from what a command printed with {@code -o json}. */
     static JobResult of(int exit, String printed) {
         List<String> sentences = new ArrayList<>();
         List<String> worse = new ArrayList<>();
+        Long stopped = null;
         try {
             JsonNode root = new ObjectMapper().readTree(printed);
+            if (root.has("losses")) {
+                stopped = 0L;
+                for (JsonNode loss : root.path("losses")) {
+                    sentences.add(loss.path("sentence").asText());
+                    stopped = Math.max(
+                            stopped,
+                            loss.findValuesAsText("effect").stream()
+                                    .filter(STOPS::contains)
+                                    .count());
+                }
+            }
             root.path("worse").forEach(each -> worse.add(each.asText()));
             (root.isArray() ? root : List.of(root)).forEach(document -> sentences.addAll(sentences(document)));
             if (sentences.isEmpty() && root.path(0).has("met")) {
@@ -51,7 +73,8 @@ public record JobResult(
                         ? "The command ended with %d and without a result.".formatted(exit)
                         : Passwords.hide(ForeignText.line(text)),
                 worse,
-                null);
+                null,
+                stopped);
     }
 
     private static List<String> sentences(JsonNode document) {
@@ -90,7 +113,18 @@ public record JobResult(
                 exit,
                 sentence,
                 Stream.concat(worse.stream(), moreWorse.stream()).toList(),
-                failure);
+                failure,
+                stopped);
+    }
+
+    /** Notes if a loss stops more applications than at the run before. */
+    JobResult after(JobResult before) {
+        return stopped == null || before.stopped == null || stopped <= before.stopped
+                ? this
+                : with(
+                        List.of("One loss stops up to %s; the run before had %d."
+                                .formatted(Quantities.count(stopped, "application"), before.stopped)),
+                        undelivered);
     }
 
     /** Returns the verdict, or how else it ended. */

@@ -27,6 +27,7 @@ public record JobRunner(CliContext context, ScheduledJob job) {
         Instant began = Instant.now();
         JobResult result = missed(began) ? notStarted("The drill was missed, and is not caught up.") : execute();
         result = result.with(job.drill() ? regressions(began) : List.of(), null);
+        result = jobs.last(job.name()).map(result::after).orElse(result);
         if (job.url() != null) {
             result = result.with(
                     List.of(),
@@ -45,7 +46,7 @@ public record JobRunner(CliContext context, ScheduledJob job) {
     }
 
     private static JobResult notStarted(String why) {
-        return new JobResult(Instant.now(), Exit.COULD_NOT_START, why, List.of(), null);
+        return new JobResult(Instant.now(), Exit.COULD_NOT_START, why, List.of(), null, null);
     }
 
     private JobResult execute() {

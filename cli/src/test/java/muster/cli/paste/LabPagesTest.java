@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import muster.engine.command.ShellCommand;
 import muster.engine.evidence.StateFolder;
 import muster.lab.Lab;
 import muster.lab.LabSpec;
@@ -39,16 +37,7 @@ final class LabPagesTest {
     }
 
     private TestHosts up(int members, int servers) throws InterruptedException {
-        Lab lab = Lab.up(lab(), new LabSpec(members, TimerProfile.STOCK, servers), true, _ -> {})
-                .lab();
-        return host -> {
-            List<String> words = new ArrayList<>(List.of("setsid", "--wait"));
-            words.addAll(lab.shell(host, ShellCommand.of("true")));
-            // Replaces "sh -c true" behind the variables of env.
-            words.subList(words.size() - 3, words.size()).clear();
-            words.add("MUSTER_STATE_HOME=" + folder);
-            return words;
-        };
+        return TestHosts.inLab(folder, new LabSpec(members, TimerProfile.STOCK, servers));
     }
 
     @AfterEach

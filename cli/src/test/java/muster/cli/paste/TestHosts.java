@@ -11,6 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import muster.engine.command.ShellCommand;
+import muster.engine.evidence.StateFolder;
+import muster.lab.Lab;
+import muster.lab.LabSpec;
 
 /** Servers on which a test is root. */
 interface TestHosts {
@@ -25,6 +29,19 @@ interface TestHosts {
                 "-F",
                 Objects.requireNonNull(System.getenv("MUSTER_TEST_SSH_CONFIG"), "MUSTER_TEST_SSH_CONFIG"),
                 host);
+    }
+
+    /** Starts a lab in a state directory, and returns its servers. */
+    static TestHosts inLab(Path folder, LabSpec spec) throws InterruptedException {
+        Lab lab = Lab.up(new StateFolder(folder).lab(), spec, true, _ -> {}).lab();
+        return host -> {
+            List<String> words = new ArrayList<>(List.of("setsid", "--wait"));
+            words.addAll(lab.shell(host, ShellCommand.of("true")));
+            // Replaces "sh -c true" behind the variables of env.
+            words.subList(words.size() - 3, words.size()).clear();
+            words.add("MUSTER_STATE_HOME=" + folder);
+            return words;
+        };
     }
 
     /** Returns the words that run the words after them on a host. */

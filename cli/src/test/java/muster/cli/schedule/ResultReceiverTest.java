@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import muster.engine.application.ApplicationImpact;
+import muster.engine.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +25,16 @@ class ResultReceiverTest {
     })
     void exitCode_isAddedOnlyForHealthchecks(String given, String failed) {
         assertThat(new ResultReceiver(given + "\r\n").address(2)).hasToString(failed);
+    }
+
+    @Test
+    void impact_isWorseIfALossStopsMore() {
+        String printed = """
+    {"losses": [{"sentence": "First.", "applications": [{"effect": "down"}, {"effect": %s}]}, {"sentence": "Second."}]}""";
+        JobResult one = JobResult.of(0, printed.formatted(Json.write(ApplicationImpact.Effect.DEGRADED)));
+        JobResult two = JobResult.of(0, printed.formatted(Json.write(ApplicationImpact.Effect.DOWN_UNTIL_NODE)));
+        assertThat(one.after(two).text()).isEqualTo("First. Second.");
+        assertThat(two.after(one).text()).contains("Worse: ", "2 applications");
     }
 
     @Test

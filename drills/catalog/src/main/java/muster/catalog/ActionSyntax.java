@@ -28,15 +28,22 @@ final class ActionSyntax {
                             "Cancels the wait of commits for a synchronous standby. Their clients get a success with a warning.",
                             new Action.CancelWaiting()),
                     new Keyword.WithoutValue<>(
-                            "snapshot", "A snapshot of etcd is saved. K3s only.", new Action.Snapshot()),
+                            "snapshot",
+                            "Saves a snapshot of K3s's etcd, or a base backup within the fault archive.",
+                            new Action.Snapshot()),
                     new Keyword.WithoutValue<>(
                             "recover",
                             "etcd is rebuilt from a surviving member after a permanent quorum loss. K3s only.",
                             new Action.Recover()),
                     new Keyword.WithoutValue<>(
                             "restore",
-                            "etcd is rebuilt from the snapshot that the drill saved on the member. K3s only.",
-                            new Action.Restore())),
+                            "The cluster is rebuilt from the snapshot that the drill saved on the member, and from its archive.",
+                            new Action.Restore(false)),
+                    new Keyword.WithoutValue<>("mark", "Creates a restore point. Lab only.", new Action.Mark()),
+                    new Keyword.WithoutValue<>(
+                            "delete-rows",
+                            "Deletes every write of the run by mistake. Lab only.",
+                            new Action.DeleteRows())),
             Map.of(),
             Optional.empty());
 

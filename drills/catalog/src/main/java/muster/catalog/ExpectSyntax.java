@@ -30,6 +30,8 @@ import muster.engine.check.LossesSalvaged;
 import muster.engine.check.LostWrites;
 import muster.engine.check.ProbeGap;
 import muster.engine.check.RedundancyReturns;
+import muster.engine.check.RestoredToArchive;
+import muster.engine.check.RestoredToMark;
 import muster.engine.check.RestoredToSnapshot;
 import muster.engine.check.SecondaryLostWrites;
 import muster.engine.check.ServiceReturns;
@@ -119,6 +121,8 @@ final class ExpectSyntax {
                     plain(
                             new RestoredToSnapshot(),
                             "A restore discards exactly the writes that were acknowledged after the snapshot."),
+                    plain(new RestoredToArchive(), "A restore loses only unarchived writes, within archive_timeout."),
+                    plain(new RestoredToMark(), "A restore discards exactly the writes after the mark."),
                     plain(new Linearizable(), "The history of each register is linearizable."),
                     new Keyword.WithValue<>(
                             new Elections(0).id(),
@@ -203,7 +207,8 @@ final class ExpectSyntax {
     private static List<CallCapability> needs(Check check) {
         return switch (check) {
             case WriteGap _, WriteLatency _, WritesStop _ -> List.of(WRITES);
-            case LostWrites _, LossesSalvaged _, RestoredToSnapshot _ -> List.of(READ_BACK, WRITES);
+            case LostWrites _, LossesSalvaged _, RestoredToSnapshot _, RestoredToArchive _, RestoredToMark _ ->
+                List.of(READ_BACK, WRITES);
             case Linearizable _ -> List.of(REGISTERS, WRITES, READS);
             case LocalReadsAnswer _, LocalReadGap _ -> List.of(LOCAL_READS);
             case StaleLocalReads _, StalenessBound _, SessionGuarantees _, BrokenGuarantees _ ->
@@ -247,6 +252,8 @@ final class ExpectSyntax {
                     LostWrites _,
                     LossesSalvaged _,
                     RestoredToSnapshot _,
+                    RestoredToArchive _,
+                    RestoredToMark _,
                     WritesStop _,
                     WriteLatency _,
                     Elections _,

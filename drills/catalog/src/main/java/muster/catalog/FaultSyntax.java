@@ -30,6 +30,7 @@ import muster.engine.fault.ProcessStop;
 import muster.engine.fault.QuotaFull;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.fault.SecondPrimaryFault;
+import muster.engine.fault.WalArchiving;
 import muster.engine.shape.Choice;
 import muster.engine.shape.Field;
 import muster.engine.shape.FieldValues;
@@ -112,6 +113,12 @@ final class FaultSyntax {
                             new Keyword.WithoutValue<>(
                                     "remote-apply", "The standby has replayed the WAL.", "remote_apply"))),
             Optional.of(""));
+
+    private static final Field<Duration> ARCHIVE_TIMEOUT = new Field<>(
+            "timeout",
+            "archive_timeout; by default, only full segments are archived.",
+            QuantityFormat.LENGTH,
+            Optional.of(Duration.ZERO));
 
     private static final Field<Duration> APPLY_DELAY = new Field<>(
             "apply-delay",
@@ -201,6 +208,13 @@ final class FaultSyntax {
                             "settings",
                             "Overrides settings of a PostgreSQL server.",
                             new Fields<Fault>(List.of(STANDBYS, COMMIT, APPLY_DELAY), FaultSyntax::settings),
+                            fault -> fault),
+                    new Keyword.WithValue<>(
+                            WalArchiving.ID,
+                            "Restarts a PostgreSQL server of the lab with a WAL archive.",
+                            new Fields<Fault>(
+                                    List.of(ARCHIVE_TIMEOUT),
+                                    values -> Optional.of(new WalArchiving(values.get(ARCHIVE_TIMEOUT)))),
                             fault -> fault),
                     new Keyword.WithoutValue<>(
                             "disk-full",

@@ -120,6 +120,12 @@ final class StepSyntax {
     private static final Field<Duration> ACTION_WITHIN =
             new Field<>("within", "How long it may take; after that, the run fails.", QuantityFormat.LENGTH);
 
+    private static final Field<Boolean> ACTION_TO = new Field<>(
+            "to",
+            "Where a restore ends; by default, where the archive does.",
+            new Choice<>("point", List.of(new Keyword.WithoutValue<>("mark", "At the action mark.", true))),
+            Optional.of(false));
+
     private static final Field<Boolean> AWAIT_REDUNDANCY = new Field<>(
             "redundancy",
             "Condition to wait for.",
@@ -154,7 +160,7 @@ final class StepSyntax {
                     new Keyword.WithValue<>(
                             "action",
                             "Performs an operator's action, which is not reverted.",
-                            new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN), StepSyntax::action),
+                            new Fields<>(List.of(ACTION, ACTION_TARGET, ACTION_WITHIN, ACTION_TO), StepSyntax::action),
                             step -> step),
                     new Keyword.WithValue<>(
                             "await",
@@ -205,7 +211,15 @@ final class StepSyntax {
     }
 
     private static Optional<Step> action(FieldValues values) {
-        return Optional.of(new Step.Perform(values.get(ACTION), values.get(ACTION_TARGET), values.get(ACTION_WITHIN)));
+        boolean toMark = values.get(ACTION_TO);
+        if (toMark && !(values.get(ACTION) instanceof Action.Restore)) {
+            values.refuse(values.position(ACTION_TO), "only the action restore takes to");
+            return Optional.empty();
+        }
+        return Optional.of(new Step.Perform(
+                toMark ? new Action.Restore(true) : values.get(ACTION),
+                values.get(ACTION_TARGET),
+                values.get(ACTION_WITHIN)));
     }
 
     private static Optional<Step> await(FieldValues values) {

@@ -72,7 +72,7 @@ decisions:
     ask: Which synchronous_commit for {site}?
     trade-off: Each higher level keeps an acknowledged commit through more failures, and makes every commit wait longer.
     failures:
-      - {name: The primary dies, drills: [postgres-durability]}
+      - {name: The primary dies, drills: [postgres-durability, postgres-restore]}
     options:
       - use: synchronous_commit = on
         synchronous-commit: "on"
@@ -103,8 +103,9 @@ decisions:
       replication gives a complete standby that is promoted in seconds, with nothing but PostgreSQL. Its mode then decides what is given up:
       the last commits when the primary fails (asynchronous), or latency and writes while the standby is down (synchronous).
     failures:
-      - {name: The primary dies, drills: [postgres-durability]}
+      - {name: The primary dies, drills: [postgres-durability, postgres-restore]}
       - {name: The standby dies, drills: [postgres-replica-rebuild, postgres-sync-standby-lost]}
+      - {name: Rows are deleted by mistake, drills: [postgres-pitr]}
     options:
       - use: asynchronous streaming replication
         drills: [postgres-durability, postgres-replica-rebuild]
@@ -123,6 +124,11 @@ decisions:
         drawback: >-
           Every commit waits for the standby. With two servers, commits stop while the standby is down, also for its maintenance. A person
           must still fence and promote.
+      - use: backups alone
+        drills: [postgres-restore, postgres-pitr]
+        rpo: above-zero
+        guarantee: Needs no second server. With archived WAL, it restores any earlier moment, also the one before a mistaken DELETE.
+        drawback: The RPO is the age of the last archived WAL or dump, and the RTO is the time of a whole restore onto a working machine.
     alternatives:
       - use: logical replication
         rpo: above-zero
@@ -133,10 +139,6 @@ decisions:
         drawback: >-
           One more system to operate, and a consensus store of three members on which writes then depend. Its default mode is asynchronous, and
           can lose commits too.
-      - use: backups alone
-        rpo: above-zero
-        guarantee: Needs no second server. With archived WAL, it restores any earlier moment, also the one before a mistaken DELETE.
-        drawback: The RPO is the age of the last archived WAL or dump, and the RTO is the time of a whole restore onto a working machine.
   postgres-standby:
     ask: Which kind of standby for {site}?
     trade-off: >-

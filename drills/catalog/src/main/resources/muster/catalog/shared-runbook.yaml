@@ -132,6 +132,31 @@ steps:
       shows: |
         `PANIC` with `No space left on device`: see `postgres-disk-full`. `database system is ready to accept connections` is a server that
         is up again. A server that was killed writes nothing about that.
+  postgres-backup-files:
+    - do: How new are the base backup and the archive?
+      where: primary
+      run: "{postgres-list-backup}"
+      shows: A restore ends with the newest segment. An old one means that archiving had stopped.
+  postgres-stop-for-restore:
+    - do: Stop the primary, also for the next boot. If it still runs, it archives its last segment.
+      where: primary
+      change: "{postgres-give-up-primary}"
+    - do: Stop the standby. It cannot follow a primary that has gone back in time.
+      where: standby
+      change: "{postgres-give-up}"
+  postgres-end-restore:
+    - do: Let the server accept writes. It begins a new timeline.
+      where: primary
+      change: "{postgres-open-restored}"
+    - do: Let the standby replicate from it.
+      where: primary
+      change: "{postgres-admit}"
+    - do: Keep what is left of the standby's data, and copy the primary's in its place.
+      where: standby
+      change: "{postgres-basebackup}"
+    - do: Start the standby.
+      where: standby
+      change: "{postgres-start-standby}"
   postgres-slots:
     - do: Which replication slots keep WAL on the primary?
       where: primary

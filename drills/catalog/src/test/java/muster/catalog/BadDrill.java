@@ -144,7 +144,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "- linearizable",
                         "- availability",
                         "13:5: unknown check \"availability\"; valid here:"
-                                + " write-gap, lost-writes, losses-salvaged, restored-to-snapshot, linearizable, elections, write-latency, writes-stop,"
+                                + " write-gap, lost-writes, losses-salvaged, restored-to-snapshot, restored-to-archive, restored-to-mark, linearizable, elections, write-latency, writes-stop,"
                                 + " local-reads-answer, local-read-gap, stale-local-reads, staleness, session-guarantees,"
                                 + " broken-guarantees, elements-stay, bank, probe-gap, as-predicted"),
                 both(
@@ -160,7 +160,7 @@ record BadDrill(String from, String to, List<String> messages, Judge judge) {
                         "fault: kill",
                         "fault: drown",
                         "8:21: unknown fault \"drown\"; valid here: kill, stop, pause, reboot, power-cut, node-loss, pod-kill, drain, node-partition,"
-                                + " switchover, lose-data, lose-disk, isolate, cut, loss, delay, settings, disk-full, quota-full, clock-jump, second-primary"),
+                                + " switchover, lose-data, lose-disk, isolate, cut, loss, delay, settings, archive, disk-full, quota-full, clock-jump, second-primary"),
                 both("fault: kill", "fault: isolate", "8:21: isolate needs a value: {from: …, direction: …}"),
                 both(
                         "fault: kill",

@@ -106,7 +106,9 @@ class ShippedDrillsTest {
                         "postgres-retry-idempotency",
                         "postgres-retry-storm",
                         "postgres-failover",
+                        "postgres-pitr",
                         "postgres-replica-rebuild",
+                        "postgres-restore",
                         "postgres-split-brain",
                         "postgres-switchover",
                         "postgres-sync-standby-lost",
@@ -152,6 +154,8 @@ class ShippedDrillsTest {
             // Pods must end and start; on a lost node, only after their toleration of 300 s.
             case "k3s-pod-kill", "k3s-node-drain" -> 135;
             case "k3s-node-outage" -> 495;
+            // These too end as soon as the restore is done.
+            case "postgres-restore", "postgres-pitr" -> 200;
             default -> 35;
         };
         assertThat(drill.length()).isLessThanOrEqualTo(Duration.ofSeconds(most));
@@ -170,7 +174,8 @@ class ShippedDrillsTest {
             assertThat(words).contains("lost-writes", "linearizable", "write-gap", "elections");
         } else {
             // An asynchronous standby may lack acknowledged writes, and there is no leader election.
-            assertThat(words).containsAnyOf("lost-writes", "losses-salvaged");
+            assertThat(words)
+                    .containsAnyOf("lost-writes", "losses-salvaged", "restored-to-archive", "restored-to-mark");
         }
     }
 

@@ -44,6 +44,7 @@ public record LabFolder(Path path) {
             "delay-packets.pl",
             "server-sandbox.sh",
             "template.sh",
+            "server-backup.sh",
             "server-clock.sh",
             "node-process.sh",
             "node-sandbox.sh",
@@ -118,7 +119,16 @@ public record LabFolder(Path path) {
 
     /** Refuses a lab whose scripts for PostgreSQL, or else for etcd, lack the verbs of this version of Muster. */
     void requireCurrentScripts(boolean postgres) {
-        if (!Files.exists(postgres ? path.resolve("server-copies.sh") : memberScript())) {
+        requireScript(postgres ? path.resolve("server-copies.sh") : memberScript());
+    }
+
+    /** Refuses a lab that was started before Muster had drills on backups. */
+    void requireBackupScript() {
+        requireScript(path.resolve("server-backup.sh"));
+    }
+
+    private static void requireScript(Path script) {
+        if (!Files.exists(script)) {
             throw new UserException(LabError.LAB_OF_EARLIER_VERSION.with(), "muster lab down && muster lab up");
         }
     }

@@ -37,6 +37,22 @@ final class LabServerFaults {
             case ResolvedFault.Pause _ -> scripts(member, "pause", "is-paused", "resume");
             case ResolvedFault.Impair impair -> thenRejoin(member, filters.impair(impair, others));
             case ResolvedFault.Cut cut -> thenRejoin(member, filters.cut(cut));
+            case ResolvedFault.Archive archive -> {
+                folder.requireBackupScript();
+                yield new FaultScripts(
+                        command("begin-archiving", member).with(Long.toString(archive.timeoutSeconds())),
+                        command("is-archiving", member),
+                        command("end-archiving", member),
+                        command("is-not-archiving", member));
+            }
+            case ResolvedFault.LoseDisk _ -> {
+                folder.requireBackupScript();
+                yield new FaultScripts(
+                        command("lose", member),
+                        command("lost", member),
+                        command("return-disk", member),
+                        command("restored", member));
+            }
             case ResolvedFault.Configure configure ->
                 new FaultScripts(
                         settings("configure", configure),
@@ -52,8 +68,7 @@ final class LabServerFaults {
             case ResolvedFault.FillDisk _ -> disks.fill(member);
             case ResolvedFault.SecondPrimary _ -> scripts(member, "promote", "is-second-primary", "demote");
             case ResolvedFault.ClockJump jump -> clocks(jump);
-            case ResolvedFault.LoseDisk _,
-                    ResolvedFault.Reboot _,
+            case ResolvedFault.Reboot _,
                     ResolvedFault.PowerCut _,
                     ResolvedFault.LoseNode _,
                     ResolvedFault.PartNode _,
@@ -92,8 +107,13 @@ final class LabServerFaults {
                 throw new UserException(
                         LabError.POSTGRES_HAS_NO_MEMBERS.with(replace.member().name()),
                         "use the action rebuild in the drill");
-            case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
-                throw LabSite.noDisk(action.member());
+            case ResolvedAction.Snapshot _ -> command("base-backup", action.member());
+            case ResolvedAction.Mark _ -> command("mark", action.member());
+            case ResolvedAction.DeleteRows _ -> command("delete-rows", action.member());
+            case ResolvedAction.Restore _ -> command("restore", action.member());
+            case ResolvedAction.RestoreToMark _ ->
+                command("restore", action.member()).with("mark");
+            case ResolvedAction.Recover _ -> throw LabSite.noDisk(action.member());
         };
     }
 

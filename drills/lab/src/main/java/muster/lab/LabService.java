@@ -26,7 +26,9 @@ public enum LabService {
                     "disk-full",
                     "settings",
                     "clock-jump",
-                    "second-primary")),
+                    "second-primary",
+                    "archive",
+                    "lose-disk")),
 
     /** Empty machines, on which each drill starts the user's program. Programs compute with their names, which start at n0. */
     NODES("n", 0, 110, "nodes for a program", FaultSupport.of("a program in the lab", StoreKind.Service.NODES));

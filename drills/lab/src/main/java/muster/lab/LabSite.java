@@ -137,6 +137,9 @@ public final class LabSite implements Site {
             case ResolvedAction.Rejoin rejoin -> throw unknown(rejoin, "rejoin");
             case ResolvedAction.Rebuild rebuild -> throw unknown(rebuild, "rebuild");
             case ResolvedAction.CancelWaiting cancel -> throw unknown(cancel, "cancel-waiting");
+            case ResolvedAction.Mark _ -> throw unknown(action, "mark");
+            case ResolvedAction.DeleteRows _ -> throw unknown(action, "delete-rows");
+            case ResolvedAction.RestoreToMark _ -> throw unknown(action, "restore to a mark");
             case ResolvedAction.Snapshot snapshot -> throw unknown(snapshot, "snapshot");
             case ResolvedAction.Recover recover -> throw unknown(recover, "recover");
             case ResolvedAction.Restore restore -> throw unknown(restore, "restore");
@@ -256,6 +259,7 @@ public final class LabSite implements Site {
                     ResolvedFault.Switchover _,
                     ResolvedFault.ByHand _,
                     ResolvedFault.SecondPrimary _,
+                    ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _ -> throw LabService.ETCD.faults().refusal(fault);
         };
     }

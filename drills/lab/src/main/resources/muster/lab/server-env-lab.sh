@@ -14,6 +14,7 @@ lost=$home/disk/lost
 log=$home/log
 config=$home/postgresql.conf
 copy_port=5433
+. "$lab/server-backup.sh"
 newline='
 '
 
@@ -69,7 +70,7 @@ launch() {
     env -i PATH="$PATH" LC_ALL=C TZ=UTC setsid $identity env "$@" \
         "$postgres_folder/postgres" "--cluster_name=$name" "--config_file=$config" \
         "--hba_file=$lab/hba.conf" -D "$data" "--listen_addresses=$address" --port=5432 \
-        --unix_socket_directories= ${held:+$without_upstream} </dev/null >>"$log" 2>&1 8>&- 9>&- &
+        --unix_socket_directories= ${held:+$without_upstream} ${recovery_target:-} </dev/null >>"$log" 2>&1 8>&- 9>&- &
     pid=$!
     (echo "$pid" >"$home/pid") 2>/dev/null || :
 }
@@ -101,13 +102,32 @@ set_password() {
 #   sh server.sh is-clock-shifted NAME SECONDS  exit 0 if the server's clock differs from its node's by SECONDS
 #   sh server.sh reset-clock NAME               resets the server's clock to its node's
 #   sh server.sh is-clock-reset NAME            exit 0 if the server is healthy and its clock matches its node's
+#   sh server.sh begin-archiving NAME SECONDS   restarts the server with an archive and this archive_timeout; is-archiving checks that
+#   sh server.sh end-archiving NAME             reverts that and an unfinished restore, and rejoins the standbys; is-not-archiving checks that
+#   sh server.sh base-backup NAME               puts a base backup beside the archive
+#   sh server.sh mark NAME                      creates a restore point
+#   sh server.sh delete-rows NAME               deletes the writes of the newest run
+#   sh server.sh restore NAME [mark]            stops all servers, and restores this one to the end of the archive, or to the restore point
+#   sh server.sh set-aside NAME                 stops the server, and moves its data away as lose does
+#   sh server.sh return-disk NAME               as rejoin-and-clean, but first gives up an unfinished restore
 environment_verb() {
+    case $1 in begin-archiving | end-archiving | restore | set-aside | return-disk) lock_data ;; esac
     case $1 in
         set-password) set_password ;;
         shift-clock) shift_clock "$3" ;;
         is-clock-shifted) is_clock_shifted "$3" ;;
         reset-clock) reset_clock ;;
         is-clock-reset) is_clock_reset ;;
+        begin-archiving) begin_archiving "$3" ;;
+        is-archiving) is_archiving ;;
+        end-archiving) end_archiving ;;
+        is-not-archiving) is_not_archiving ;;
+        base-backup) base_backup ;;
+        mark) mark ;;
+        delete-rows) delete_rows ;;
+        restore) restore "${3:-}" ;;
+        set-aside) set_aside ;;
+        return-disk) return_disk ;;
         *) unknown_verb ;;
     esac
 }

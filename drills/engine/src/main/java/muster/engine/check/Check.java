@@ -9,6 +9,8 @@ public sealed interface Check
                 LostWrites,
                 SecondaryLostWrites,
                 LossesSalvaged,
+                RestoredToArchive,
+                RestoredToMark,
                 RestoredToSnapshot,
                 Linearizable,
                 Elections,

@@ -37,4 +37,13 @@ public sealed interface ResolvedAction {
 
     /** Restores the cluster from the newest snapshot on the member's node. Discards every write made after the snapshot. */
     record Restore(Member member) implements ResolvedAction {}
+
+    /** Creates a restore point. */
+    record Mark(Member member) implements ResolvedAction {}
+
+    /** Deletes every write of the run. */
+    record DeleteRows(Member member) implements ResolvedAction {}
+
+    /** Stops every server, and restores the member to the restore point. */
+    record RestoreToMark(Member member) implements ResolvedAction {}
 }

@@ -123,6 +123,9 @@ public sealed interface ResolvedFault {
      */
     record LoseDisk(Member member) implements ResolvedFault {}
 
+    /** Restarts the server with a WAL archive; a timeout of 0 is none. */
+    record Archive(Member member, long timeoutSeconds) implements ResolvedFault {}
+
     /** Promotes a standby while its primary runs. Recovery replaces its data by a copy of that primary's. */
     record SecondPrimary(Member member) implements ResolvedFault {}
 
@@ -144,6 +147,7 @@ public sealed interface ResolvedFault {
             case FillQuota _ -> "quota-full";
             case FillDisk _ -> "disk-full";
             case Configure _ -> "settings";
+            case Archive _ -> "archive";
             case ClockJump _ -> "clock-jump";
             case LoseData _ -> "lose-data";
             case LoseDisk _ -> "lose-disk";

@@ -71,9 +71,27 @@ public sealed interface Action {
         }
     }
 
-    /** Restores a cluster from a snapshot. */
+    /** Creates the restore point to which a restore can go back. */
+    @JsonTypeName("mark")
+    record Mark() implements Action {
+        @Override
+        public String id() {
+            return "mark";
+        }
+    }
+
+    /** Deletes every write of the run, as a mistaken statement would. */
+    @JsonTypeName("delete-rows")
+    record DeleteRows() implements Action {
+        @Override
+        public String id() {
+            return "delete-rows";
+        }
+    }
+
+    /** Restores a cluster from a snapshot, and replays its archived log if it has one: to the end, or to the mark. */
     @JsonTypeName("restore")
-    record Restore() implements Action {
+    record Restore(boolean toMark) implements Action {
         @Override
         public String id() {
             return "restore";

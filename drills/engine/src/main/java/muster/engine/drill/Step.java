@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import muster.engine.fault.ChangedSettings;
 import muster.engine.fault.DiskLoss;
 import muster.engine.fault.Fault;
+import muster.engine.fault.WalArchiving;
 
 /** One step of a drill's timeline. */
 public sealed interface Step {
@@ -87,8 +88,8 @@ public sealed interface Step {
          * no purpose, so the step ends early.
          */
         public boolean superseded() {
-            return fault instanceof DiskLoss
-                    && steps.stream()
+            return (fault instanceof DiskLoss || fault instanceof WalArchiving)
+                    && flatten(steps)
                             .anyMatch(step -> step instanceof Perform performed
                                     && (performed.action() instanceof Action.Recover
                                             || performed.action() instanceof Action.Restore));

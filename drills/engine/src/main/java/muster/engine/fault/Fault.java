@@ -11,6 +11,7 @@ import muster.engine.member.Timers;
 public sealed interface Fault
         permits ChangedSettings,
                 ClockJump,
+                WalArchiving,
                 DataLoss,
                 DiskLoss,
                 DiskFull,

@@ -80,6 +80,21 @@ final class ManualFailoverEstimator {
                     false,
                     new Prediction.Handover(SWITCHOVER));
         }
+        Optional<Duration> restore = Step.flatten(faultGroup.getFirst().steps())
+                .filter(step -> step instanceof Step.Perform action && action.action() instanceof Action.Restore)
+                .map(Step::atMost)
+                .findFirst();
+        if (restore.isPresent()) {
+            Duration waited = taking.stream()
+                    .flatMap(inject -> inject.steps().stream().takeWhile(Step.Steady.class::isInstance))
+                    .map(Step::length)
+                    .reduce(Duration.ZERO, Duration::plus);
+            return new Planner.ImpactEstimate(
+                    "%srestores %s from a backup: writes WILL stop, and the latest WILL be lost"
+                            .formatted(whole, primary),
+                    true,
+                    new Prediction.UntilRecovery(waited, waited.plus(restore.get())));
+        }
         if (taking.isPresent()) {
             return withoutPrimary(taking.get(), whole, turn);
         }

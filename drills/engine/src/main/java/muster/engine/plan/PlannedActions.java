@@ -61,7 +61,10 @@ public final class PlannedActions {
             case Action.CancelWaiting cancel -> new ResolvedAction.CancelWaiting(member);
             case Action.Snapshot snapshot -> new ResolvedAction.Snapshot(member);
             case Action.Recover recover -> new ResolvedAction.Recover(member);
-            case Action.Restore restore -> new ResolvedAction.Restore(member);
+            case Action.Restore restore ->
+                restore.toMark() ? new ResolvedAction.RestoreToMark(member) : new ResolvedAction.Restore(member);
+            case Action.Mark _ -> new ResolvedAction.Mark(member);
+            case Action.DeleteRows _ -> new ResolvedAction.DeleteRows(member);
         };
     }
 }

@@ -19,7 +19,7 @@ final class FigureTables {
 
     private FigureTables() {}
 
-    private static final int MOST_MISSING = 1_000;
+    private static final int MOST_MISSING = 10_000;
 
     static Findings.WriteCounts writeCounts(Evidence evidence, WriteAccounting accounting) {
         return new Findings.WriteCounts(

@@ -244,7 +244,7 @@ public record Findings(
      * @param resurrected refused writes that the store has
      * @param duplicated writes that were applied more than once
      * @param lostOps the ids of the lost writes
-     * @param missing the first 1 000 of the lost and the diverged writes, each with its acknowledgement
+     * @param missing the first 10 000 of the lost and the diverged writes, each with its acknowledgement
      * @param salvages the folders with the exported diverged writes
      * @param readBack false if the store was not read back; found, lost, diverged, resurrected and duplicated are then unknown
      */

@@ -12,6 +12,7 @@ import muster.engine.check.Gap;
 import muster.engine.check.IncompleteRun;
 import muster.engine.check.OutageAccount;
 import muster.engine.check.Quantities;
+import muster.engine.check.RestoredToMark;
 import muster.engine.check.Sentences;
 import muster.engine.check.ServiceReturns;
 import muster.engine.check.WriteAccounting;
@@ -187,7 +188,9 @@ record Headline(String sentence, String details) {
         int lost = accounting.lost().size();
         int diverged = accounting.diverged().size();
         // Writes that a restore had to discard do not count as lost if the check of the restore holds.
-        String fate = find("restored-to-snapshot", VerdictKind.HOLDS, verdicts).isPresent()
+        String fate = find("restored-to-snapshot", VerdictKind.HOLDS, verdicts)
+                        .or(() -> find(new RestoredToMark().id(), VerdictKind.HOLDS, verdicts))
+                        .isPresent()
                 ? " discarded by the restore"
                 : " lost";
         return lost == 0

@@ -21,6 +21,8 @@ class CheckContractTest {
             new LostWrites(0),
             new LossesSalvaged(),
             new RestoredToSnapshot(),
+            new RestoredToArchive(),
+            new RestoredToMark(),
             new Linearizable(),
             new Elections(2),
             new WritesStop(),

@@ -117,6 +117,7 @@ public final class HostPostgresSite extends NodeSite {
                     ResolvedFault.FillDisk _,
                     ResolvedFault.Configure _,
                     ResolvedFault.SecondPrimary _,
+                    ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _,
                     ResolvedFault.Reboot _,
                     ResolvedFault.PowerCut _,

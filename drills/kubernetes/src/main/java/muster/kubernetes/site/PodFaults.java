@@ -75,6 +75,7 @@ final class PodFaults {
                     ResolvedFault.Switchover _,
                     ResolvedFault.FillQuota _,
                     ResolvedFault.SecondPrimary _,
+                    ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _ -> throw ServerSupport.POD.refusal(fault);
         };
     }
@@ -91,8 +92,12 @@ final class PodFaults {
                 throw new UserException(
                         KubernetesError.POSTGRES_HAS_NO_MEMBERS.with(member.name()),
                         "use the action rebuild in the drill");
-            case ResolvedAction.Snapshot _, ResolvedAction.Recover _, ResolvedAction.Restore _ ->
-                throw ServerSite.noDisk(member);
+            case ResolvedAction.Snapshot _,
+                    ResolvedAction.Mark _,
+                    ResolvedAction.DeleteRows _,
+                    ResolvedAction.RestoreToMark _,
+                    ResolvedAction.Recover _,
+                    ResolvedAction.Restore _ -> throw ServerSite.noDisk(member);
         };
     }
 

@@ -86,6 +86,9 @@ final class QuorumLossFault {
             case ResolvedAction.Recover recover -> Optional.of(rebuilt(recover.member(), false));
             case ResolvedAction.Restore restore -> Optional.of(rebuilt(restore.member(), true));
             case ResolvedAction.Snapshot _,
+                    ResolvedAction.Mark _,
+                    ResolvedAction.DeleteRows _,
+                    ResolvedAction.RestoreToMark _,
                     ResolvedAction.Promote _,
                     ResolvedAction.Rejoin _,
                     ResolvedAction.Rebuild _,

@@ -107,6 +107,7 @@ final class ServerFaults {
                     ResolvedFault.Switchover _,
                     ResolvedFault.Configure _,
                     ResolvedFault.SecondPrimary _,
+                    ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _ -> throw support.refusal(fault);
         };
     }

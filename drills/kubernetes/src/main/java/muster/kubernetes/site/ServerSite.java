@@ -132,6 +132,9 @@ public final class ServerSite extends NodeSite {
             case ResolvedAction.Rejoin _ -> throw unknown(action, "rejoin");
             case ResolvedAction.Rebuild _ -> throw unknown(action, "rebuild");
             case ResolvedAction.CancelWaiting _ -> throw unknown(action, "cancel-waiting");
+            case ResolvedAction.Mark _ -> throw unknown(action, "mark");
+            case ResolvedAction.DeleteRows _ -> throw unknown(action, "delete-rows");
+            case ResolvedAction.RestoreToMark _ -> throw unknown(action, "restore to a mark");
             case ResolvedAction.Snapshot snapshot -> faults.snapshot(snapshot.member());
             case ResolvedAction.Recover _, ResolvedAction.Restore _ ->
                 throw new IllegalArgumentException("it takes more than one node: see procedure");
@@ -203,6 +206,7 @@ public final class ServerSite extends NodeSite {
                     ResolvedFault.Drain _,
                     ResolvedFault.Configure _,
                     ResolvedFault.SecondPrimary _,
+                    ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _,
                     ResolvedFault.Switchover _ -> false;
         };

@@ -18,7 +18,7 @@ final class KnownPrograms {
             apt awk cat cp curl cut date df du export grep head ip journalctl ls lsof mkdir mv nft openssl patronictl pg_basebackup pg_controldata
             pg_ctl pg_ctlcluster pg_dump pg_isready pg_lsclusters pg_rewind pg_waldump ping ps psql rm sed sh sleep sort ss ssh tail tcpdump
             timedatectl timeout uniq uptime wc bash cd chmod cksum echo env eval exit find getent gzip hostname kill nsenter paste pg_dumpall pgrep printf
-            return set shift sync test touch tr trap umask unset . : [""");
+            chown return set shift sync tar test touch tr trap umask unset . : [""");
 
     /** The words of the shell after which a command follows. */
     private static final Set<String> KEYWORDS = words("! ( { do elif else if then until while");

@@ -33,7 +33,8 @@ final class SiteCommands {
 
     private static final Pattern NAME = Pattern.compile("(?<!\\$)\\{([a-z0-9]+(?:-[a-z0-9]+)*)}");
 
-    private static final List<Section> SECTIONS = Stream.of("definitions.txt", "etcd.txt", "postgres.txt")
+    private static final List<Section> SECTIONS = Stream.of(
+                    "definitions.txt", "etcd.txt", "postgres.txt", "postgres-restore.txt")
             .flatMap(file -> sections(file).stream())
             .toList();
 

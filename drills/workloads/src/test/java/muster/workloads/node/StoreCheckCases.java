@@ -18,6 +18,9 @@ import muster.engine.check.LocalReadsAnswer;
 import muster.engine.check.LossesSalvaged;
 import muster.engine.check.LostWrites;
 import muster.engine.check.RedundancyReturns;
+import muster.engine.check.RestoredRuns;
+import muster.engine.check.RestoredToArchive;
+import muster.engine.check.RestoredToMark;
 import muster.engine.check.RestoredToSnapshot;
 import muster.engine.check.SecondaryLostWrites;
 import muster.engine.check.ServiceReturns;
@@ -65,6 +68,16 @@ final class StoreCheckCases {
                         new RestoredToSnapshot(),
                         restored().acked("m1", 25, 30).readBack(95, 0),
                         restored().acked("m1", 25, 30).readBack(95, 0, 1),
+                        restored().readBack(95, 0)),
+                CheckCase.of(
+                        new RestoredToArchive(),
+                        RestoredRuns.of(2_000).readBack(20_000, 0, 1, 4),
+                        RestoredRuns.of(2_000).readBack(20_000, 1, 4),
+                        restored().readBack(95, 0)),
+                CheckCase.of(
+                        new RestoredToMark(),
+                        RestoredRuns.of(2_000).readBack(20_000, 0, 4),
+                        RestoredRuns.of(2_000).readBack(20_000, 4),
                         restored().readBack(95, 0)),
                 CheckCase.of(
                         new Linearizable(),
