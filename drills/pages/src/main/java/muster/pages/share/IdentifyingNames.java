@@ -69,7 +69,10 @@ final class IdentifyingNames {
         }
         evidence.events(Event.ActionStarted.class).forEach(action -> add(IdentifierKind.MEMBER, action.member()));
         for (ProbeCalls probe : evidence.probes()) {
-            add(IdentifierKind.NAME, probe.name());
+            // A probe that is named after its protocol identifies nobody, and the page keeps the scheme of a URL.
+            if (!probe.url().startsWith(probe.name() + "://")) {
+                add(IdentifierKind.NAME, probe.name());
+            }
             // The errors of TLS repeat a host name without its scheme.
 
             add(IdentifierKind.HOST, probe.url().replaceFirst("^\\w+://(?:[^/]*@)?([a-zA-Z][\\w.-]*)?.*", "$1"));
