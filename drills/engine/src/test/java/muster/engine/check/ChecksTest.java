@@ -53,7 +53,7 @@ class ChecksTest {
         broken(
                 new WriteGap(new DurationLimit.Predicted()),
                 none,
-                "last step before it ended: kill of m1, from 1.000 s on");
+                "last step before it ended: kill of m1, from 0.000 s on");
     }
 
     @Test
