@@ -3,6 +3,7 @@ package muster.backups;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,7 @@ final class PgBackRestBackup {
         }
         RepositoryTool.Listed chosen = tool.choose(List.copyOf(clusters.keySet()));
         JsonNode cluster = Objects.requireNonNull(clusters.get(chosen));
+        Files.createDirectory(tool.data());
         String repository = "--repo=" + cluster.path("repo-key").asInt(1);
         tool.fetch(
                 chosen.id(),

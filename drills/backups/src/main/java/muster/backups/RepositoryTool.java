@@ -91,7 +91,7 @@ record RepositoryTool(TrialRestore trial, boolean network) {
         }
         PostgresPrograms.exactly(trial.sandbox(), chosen.major());
         trial.sandbox().requireSpace(chosen.bytes());
-        Files.createDirectory(data());
+
         Files.createDirectory(tablespaces());
         trial.step("copy");
         return chosen;

@@ -298,7 +298,7 @@ final class RestoreSandbox implements AutoCloseable {
 
     /** Returns the words that run a script. */
     static List<String> shell(ShellCommand script) {
-        return List.of("sh", "-c", script.text());
+        return List.of("sh", "-c", script.text(), "sh");
     }
 
     @Override
