@@ -1,20 +1,15 @@
 package muster.cli.paste;
 
-import java.nio.file.Path;
-
-import muster.pages.runbook.RunbookRecording;
-
-import muster.pages.runbook.SiteKind;
-
-import muster.catalog.DrillFolder;
-
-import muster.pages.runbook.RunbookFile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import muster.catalog.DrillFolder;
+import muster.pages.runbook.RunbookFile;
+import muster.pages.runbook.RunbookRecording;
+import muster.pages.runbook.SiteKind;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +69,12 @@ final class PodPagesTest {
     /** The page of a drill for pods, on which the reader has named the standby as the primary that is replaced. */
     private static PastedPage swapped(String drill, String replaced, String staying) {
         return new PastedPage(
-                RunbookFile.of(new DrillFolder(Path.of("../drills/catalog")).find(drill).drill(), SiteKind.k3s, RunbookRecording.NONE),
+                RunbookFile.of(
+                        new DrillFolder(Path.of("../drills/catalog"))
+                                .find(drill)
+                                .drill(),
+                        SiteKind.k3s,
+                        RunbookRecording.NONE),
                 HOSTS,
                 Map.of("n3", "n3"),
                 Map.of("NAMESPACE", SPACE, replaced, "second", staying, "first"));
@@ -115,9 +115,9 @@ final class PodPagesTest {
         page.assertAllStop();
         // A block with kubectl has no wrong server, but the reader can name the wrong pod.
         page("k3s-node-partition", "second", "first").assertAllStop();
-swapped("postgres-switchover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
-swapped("postgres-failover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
-swapped("postgres-split-brain", "LOSER", "WINNER").assertAllStop();
+        swapped("postgres-switchover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
+        swapped("postgres-failover", "OLD_PRIMARY", "NEW_PRIMARY").assertAllStop();
+        swapped("postgres-split-brain", "LOSER", "WINNER").assertAllStop();
         page.assertStops("n3", blocks.getFirst(), "wrong server");
         assertThat(page("k3s-node-loss").blocks("Mitigate")).containsExactly(blocks.getLast());
         assertThat(page("k3s-node-loss").blocks("Verify")).isEqualTo(page.blocks("Verify"));

@@ -1,9 +1,5 @@
 package muster.postgres.reconcile.survey;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -14,6 +10,8 @@ import muster.postgres.reconcile.TestPair;
 import muster.postgres.reconcile.table.RowChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("servers")
 class SplitBrainTest {
@@ -106,7 +104,8 @@ class SplitBrainTest {
             pair.promote();
             pair.first()
                     .sql(
-                            concernsEveryPage, "UPDATE large SET text = 'first' WHERE id IN (1, 20000, 40000)",
+                            concernsEveryPage,
+                            "UPDATE large SET text = 'first' WHERE id IN (1, 20000, 40000)",
                             "INSERT INTO large VALUES (40001, 'last')");
             List<ComparisonProgress> progress = new ArrayList<>();
 
