@@ -375,6 +375,11 @@ class ChecksTest {
                 new ServiceReturns(Set.of()),
                 new SecondaryLostWrites(),
                 new RestoredToSnapshot(),
+                new RestoredToArchive(),
+                new RestoredToMark(),
+                new ProbeGap("wiki", Duration.ofSeconds(2)),
+                new AsPredicted(),
+                new DrainCompletes(),
                 new WriteLatency(Duration.ofMillis(500)));
         assertThat(all.stream().<Class<?>>map(Check::getClass).toList())
                 .as("every kind of check is tried")

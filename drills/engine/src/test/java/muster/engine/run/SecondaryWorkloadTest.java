@@ -48,7 +48,8 @@ class SecondaryWorkloadTest {
                 secondary.lead(null);
                 secondary.shut(FakeStore.WhileShut.HANGS);
                 ready.set(false);
-                CompletableFuture.delayedExecutor(600, TimeUnit.MILLISECONDS).execute(() -> {
+                // Muster subtracts its own delays, so a short outage can pass for jitter on a busy machine.
+                CompletableFuture.delayedExecutor(2_500, TimeUnit.MILLISECONDS).execute(() -> {
                     secondary.lead("m3");
                     secondary.open();
                 });
@@ -59,7 +60,7 @@ class SecondaryWorkloadTest {
         });
 
         Findings.SecondaryFindings etcd = only(run.findings().secondary());
-        assertThat(etcd.writes().mostNanos()).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(550));
+        assertThat(etcd.writes().mostNanos()).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(2_450));
         assertThat(etcd.shares()).isEqualTo("m1, which was the leader");
         assertThat(etcd.writeCounts().lost()).isZero();
         assertThat(etcd.writeCounts().acknowledged()).isPositive();
@@ -109,7 +110,7 @@ class SecondaryWorkloadTest {
     }
 
     private Rehearsal.Judged run(Rehearsal rehearsal, ScriptedSite site) throws Exception {
-        Drill usual = Rehearsal.leaderKill();
+        Drill usual = Rehearsal.leaderKill(Rehearsal.USUAL, Duration.ofSeconds(3));
         Drill drill = new Drill(
                 usual.name(),
                 usual.title(),
