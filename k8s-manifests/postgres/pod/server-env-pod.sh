@@ -228,7 +228,7 @@ bootstrap() {
 # Prints what a drill needs to know about a pod before it begins.
 survey() {
     [ ! -e "$runtime/held" ] || { echo "$name: a drill holds it: it was not healed" && exit 1; }
-    echo "used_bytes=$(du -sB1 "$data" 2>/dev/null | cut -f 1)"
+    if [ -e "$data" ]; then echo "used_bytes=$(du -sB1 "$data" 2>/dev/null | cut -f 1)"; else echo used_bytes=0; fi
     echo "free_bytes=$(df --output=avail -B1 "$home" | tail -n 1 | tr -d ' ')"
 }
 

@@ -42,14 +42,14 @@ causes() {
 }
 
 # test_classes HOME [TAG]: prints the source of each test class; with TAG, of those that have this tag, or no tag if it is empty. A tag on a single
-# method does not count.
+# method does not count, unless every test has one: then the class is not without a tag.
 test_classes() {
     grep -r -l -E --include='*.java' '^ *@(Test|Property|Example|ParameterizedTest|TestFactory|RepeatedTest|ArchTest)\b|^(final )?class .*Test extends ' \
         "$1/cli/src/test/java" "$1"/drills/*/src/test/java | while read -r source; do
         grep -q -E '^(public )?(abstract class|interface|sealed interface) ' "$source" && continue
         case ${2-any} in
             any) ;;
-            '') ! grep -q '^@Tag(' "$source" ;;
+            '') ! grep -q '^@Tag(' "$source" && [ "$(grep -c '^    @Tag(' "$source")" != "$(grep -c -E '^    @(Test|ParameterizedTest)\b' "$source" | sed 's/^0$/none/')" ] ;;
             *) grep -q "^@Tag(\"$2\")" "$source" ;;
         esac && echo "$source"
     done

@@ -33,6 +33,7 @@ import muster.engine.command.ShellCommand;
 import muster.engine.json.Json;
 import muster.engine.report.Findings;
 import muster.engine.report.ProbeResult;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,21 @@ final class ApplicationsOnClusterTest {
                                 .exit()
                         == 0);
         assertThat(typed("site", "allow", "home").exit()).isZero();
+        scalePostgres(0);
+    }
+
+    @AfterAll
+    static void restorePostgres() throws Exception {
+        scalePostgres(2);
+    }
+
+    /** The PostgreSQL pods of the other tests keep their data in an emptyDir. Evicting the primary would leave them without one for good. */
+    private static void scalePostgres(int replicas) throws Exception {
+        sh("n1", """
+                kubectl -n muster-postgres get statefulset postgres >/dev/null 2>&1 || exit 0
+                kubectl -n muster-postgres scale statefulset postgres --replicas=%1$d
+                timeout 300 sh -c 'until [ "$(kubectl -n muster-postgres get pods --no-headers | grep -c "^postgres-.*%2$s")" = %1$d ]; do sleep 2; done'
+                """.formatted(replicas, replicas == 0 ? "" : " 1/1 "));
     }
 
     /** Finds the holder of the controller manager's lease, and a node that leads nothing. */

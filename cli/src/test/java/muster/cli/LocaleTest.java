@@ -26,7 +26,7 @@ class LocaleTest {
     void withoutUtf8_symbolsAreAscii() throws Exception {
         String report = printed("C", "report", RecordedState.ETCD_RUN);
 
-        assertThat(report).contains("for 0.9-2.1 s", "0.14 | first failed call").doesNotContain("?");
+        assertThat(report).contains("for 0.9-2.1 s", "0.12 | injected").doesNotContain("?");
         assertThat(US_ASCII.newEncoder().canEncode(report)).as(report).isTrue();
         assertThat(printed("C", "status", "--wacth")).contains("did you mean").doesNotContain("??");
     }

@@ -30,7 +30,7 @@ final class OwnFilesTest {
         assertThat(file).content().containsPattern("\\$schema=file:/.*/drills/catalog/drill.schema.json");
         Files.writeString(file, Files.readString(file).replaceFirst("(?m)^title: .*", "title: My own failover"));
 
-        assertThat(muster("drills").out()).containsPattern("mine +My own failover");
+        assertThat(muster("drills").out()).containsPattern("mine \\* +My own failover");
         assertThat(muster("drills", "show", "mine").out()).contains("My own failover");
     }
 

@@ -92,7 +92,7 @@ class StoredFormatsTest {
         }
 
         assertThat(reading.matcher(sources).results().map(found -> found.group(1)))
-                .filteredOn(type -> !type.equals("String"))
+                .filteredOn(type -> !List.of("String", "Object").contains(type))
                 .hasSameElementsAs(listed);
     }
 

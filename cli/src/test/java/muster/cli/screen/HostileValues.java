@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import muster.engine.command.ShellCommand;
+import muster.engine.command.Suggestion;
 import muster.engine.drill.Drill;
 import muster.engine.drill.Runbook;
 import muster.engine.report.SampleEvidence;
@@ -54,6 +55,7 @@ public record HostileValues(int round, String text) {
         Class<?> raw = (Class<?>) type;
         return switch (raw.getName()) {
             case "java.lang.String" -> text;
+            case "muster.engine.command.Suggestion" -> Suggestion.of("ls %s", text);
             case "boolean", "java.lang.Boolean" -> round % 2 == 0;
             case "int", "java.lang.Integer" -> round % 3;
             case "long", "java.lang.Long" -> 1L + round % 3;
@@ -70,7 +72,8 @@ public record HostileValues(int round, String text) {
     private Object makeGeneric(ParameterizedType type, int depth) {
         Type[] arguments = type.getActualTypeArguments();
         return switch (type.getRawType().getTypeName()) {
-            case "java.util.List" -> depth > DEPTH ? List.of() : List.of(make(arguments[0], depth + 1));
+            case "java.util.List", "java.util.Collection" ->
+                depth > DEPTH ? List.of() : List.of(make(arguments[0], depth + 1));
             case "java.util.Map" -> Map.of(make(arguments[0], depth + 1), make(arguments[1], depth + 1));
             case "java.util.function.Function" -> (Function<Object, Object>) _ -> make(arguments[1], depth + 1);
             default -> throw new IllegalArgumentException("no value for " + type);

@@ -93,7 +93,7 @@ final class ServerFaults {
             case ResolvedFault.FillDisk _ -> noSpace.fillDisk(server(member));
             case ResolvedFault.LoseData _ -> this.member.lose(server(member));
             case ResolvedFault.LoseDisk _ -> recovery.lose(member);
-            case ResolvedFault.PowerCut _ -> scripts(member, "unplug", "unplugged", "return", "returned");
+            case ResolvedFault.PowerCut _ -> powerCut(member);
             case ResolvedFault.LoseNode _ -> nodeLoss.lose(member, List.of());
             case ResolvedFault.Drain _ -> cordon(member);
             // The API deletes the pod. Its node only admits the fault, so that a halt or another drill prevents it.
@@ -110,6 +110,19 @@ final class ServerFaults {
                     ResolvedFault.Archive _,
                     ResolvedFault.ClockJump _ -> throw support.refusal(fault);
         };
+    }
+
+    private FaultScripts powerCut(Member member) {
+        Shell.Result boot =
+                NodePrecheck.ask(access, member.node(), ShellCommand.of("cat", "/proc/sys/kernel/random/boot_id"));
+        if (!boot.ok()) {
+            throw NodePrecheck.refusal(boot);
+        }
+        return new FaultScripts(
+                command("unplug", member),
+                command("unplugged", member).with(boot.out().strip()),
+                command("return", member),
+                command("returned", member));
     }
 
     private FaultScripts cordon(Member member) {

@@ -15,7 +15,7 @@
 #   reboot      reboots the node gracefully
 #   rebooted    exit 0 if the node has rebooted since, or is shutting down
 #   unplug      only records the boot id: a person cuts the power
-#   unplugged   exit 0 if the node has booted since
+#   unplugged   exit 0 if the boot id differs from a further argument. The record cannot tell: a node that heals itself deletes it
 #   hold        prevents restarts; a running server keeps running
 #   return      as start, after the node has rebooted
 #   returned    exit 0 if the node has rebooted, the server runs, and etcd accepts connections
@@ -184,8 +184,8 @@ case $verb in
         echo "$name: is to be switched off by hand"
         ;;
     unplugged)
-        [ -s "$before" ] || { echo "$name: no power cut was requested" && exit 1; }
-        ! same_boot || { echo "$name: still answers: it was not switched off" && exit 1; }
+        boot=$(cat /proc/sys/kernel/random/boot_id)
+        [ "$boot" != "$7" ] || { echo "$name: still answers: it was not switched off" && exit 1; }
         echo "$name: was switched off and has booted again"
         ;;
     hold)

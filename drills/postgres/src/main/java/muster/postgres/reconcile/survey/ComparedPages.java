@@ -99,8 +99,8 @@ public record ComparedPages(ComparedTable table, List<Range> ranges, long bytes,
     /** Returns a query of these columns for the rows on these pages that meet a condition. Both refer to {@link ComparedTable#source}. */
     public String select(String columns, String condition) {
         return """
-                SELECT found.* FROM ROWS FROM (%s, %s) AS "muster pages"(low, high),
-                    LATERAL (SELECT %s FROM %s WHERE ctid >= "muster pages".low AND ctid < "muster pages".high AND (%s) OFFSET 0) found
+                SELECT found.* FROM ROWS FROM (%s, %s) AS "muster-pages"(low, high),
+                    LATERAL (SELECT %s FROM %s WHERE ctid >= "muster-pages".low AND ctid < "muster-pages".high AND (%s) OFFSET 0) found
                 """.formatted(places(Range::first), places(Range::end), columns, table.source(), condition);
     }
 
