@@ -1,12 +1,10 @@
 package muster.cli;
 
+import static muster.cli.ProductClasses.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -15,11 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** Rules that the compiler cannot check: only {@link ShellCommand} turns text into a command, and few classes may call its two text methods. */
 class CommandRulesTest {
-
-    private static final JavaClasses ALL = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages("muster");
 
     private static Set<String> callers(Class<?> type, String method) {
         assertThat(ALL.size()).isGreaterThan(250);

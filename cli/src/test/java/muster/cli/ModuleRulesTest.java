@@ -9,12 +9,10 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static muster.cli.ProductClasses.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.MustBeClosed;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +40,6 @@ class ModuleRulesTest {
             "io.prometheus..", List.of("telemetry"),
             "io.opentelemetry..", List.of("telemetry"),
             "picocli..", List.of("cli"));
-
-    private static final JavaClasses ALL = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            // The tests of other modules are in a jar, because our tests use their fakes.
-            .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages("muster");
 
     @Test
     void scan_coversEveryModule() {

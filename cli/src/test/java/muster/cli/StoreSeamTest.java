@@ -1,12 +1,10 @@
 package muster.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static muster.cli.ProductClasses.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,11 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store is one constant of {@link StoreKind} and a module with its driver. */
 class StoreSeamTest {
-
-    private static final JavaClasses ALL = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages("muster");
 
     /** A store's name that is compared with a constant, or switched on. */
     private static final Pattern BY_NAME = Pattern.compile(

@@ -34,7 +34,8 @@ class HostileScreensTest {
                         .sorted(Comparator.comparing(Class::getName))
                         .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                         .filter(method -> !Modifier.isPrivate(method.getModifiers()) && !method.isSynthetic())
-                        .filter(method -> method.getParameterCount() > 0 && !method.getName().equals("equals"))
+                        .filter(method -> method.getParameterCount() > 0
+                                && !method.getName().equals("equals"))
                         .toList();
         assertThat(screens).hasSizeGreaterThan(20);
         return screens.stream();
