@@ -125,7 +125,10 @@ public record ServiceReturns(Set<String> excused) implements Check {
                 unserved.subList(unserved.size() - NEEDED, unserved.size()));
     }
 
-    /** A busy machine is to blame if it stalled, if the failures came and went, or if it slowed the other calls down as well. */
+    /**
+     * A busy machine is to blame if it stalled, if the failures came and went, if it slowed the other calls down as well, or if the store began
+     * to answer only during the step.
+     */
     private static Optional<String> machineToBlame(
             Evidence evidence, SteadyPeriod step, List<Operation> calls, List<Operation> unserved) {
         Interval time = step.time();
@@ -146,11 +149,18 @@ public record ServiceReturns(Set<String> excused) implements Check {
         boolean slow = !timedOut.isEmpty()
                 && medianLatency(calls.stream().filter(call -> !call.failed()).toList()) * 4
                         > Math.max(medianLatency(timedOut), 4 * LONG_PAUSE_NANOS);
+        boolean returning =
+                calls.stream()
+                        .filter(call -> call.outcome().acknowledged())
+                        .mapToLong(Operation::doneNanos)
+                        .min()
+                        .stream()
+                        .anyMatch(first -> first > part(time, 0, 3).toNanos());
         return Optional.ofNullable(step.busyMachine())
                 .or(() -> pauses.getCount() == 0
                         ? Optional.empty()
                         : Optional.of("Muster paused for up to " + Quantities.length(pauses.getMax())))
-                .filter(_ -> stalled || !throughout || slow);
+                .filter(_ -> stalled || !throughout || slow || returning);
     }
 
     private static Optional<String> problem(List<Operation> calls, List<Operation> atFirst) {

@@ -81,6 +81,16 @@ class ServiceReturnsTest {
     }
 
     @Test
+    void storeThatReturnsLate_isUndecidedOnlyOnABusyMachine() {
+        LongFunction<Outcome> late = at -> at >= 2_000 && at < 9_000 ? TIMED_OUT : ANSWERED;
+        assertThat(judge(late)).isInstanceOf(Verdict.Broken.class);
+
+        busyMachine = "load 20.0 on 2 cores";
+        assertThat(judge(late)).isInstanceOf(Verdict.Undecided.class);
+        assertThat(judge(at -> at >= 2_000 ? TIMED_OUT : ANSWERED)).isInstanceOf(Verdict.Broken.class);
+    }
+
+    @Test
     void failuresAtAStallOfMuster_areUndecided() {
         LongFunction<Outcome> burst = at -> at >= 7_000 && at < 7_800 ? TIMED_OUT : ANSWERED;
         assertThat(judge(burst)).isInstanceOf(Verdict.Broken.class);
