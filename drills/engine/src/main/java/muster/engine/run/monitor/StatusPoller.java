@@ -25,6 +25,9 @@ public final class StatusPoller implements AutoCloseable {
 
     private static final Duration LONG_DRILL_PERIOD = Duration.ofMillis(200);
 
+    /** At the usual period, the requests take a seventh of two cores, and so lower the throughput that is being measured. */
+    private static final Duration CLOSED_LOOP_PERIOD = Duration.ofMillis(500);
+
     /** The timeout of each request. */
     public static final Duration DEADLINE = Duration.ofSeconds(1);
 
@@ -56,6 +59,9 @@ public final class StatusPoller implements AutoCloseable {
 
     /** Returns the time between two requests to a member in a drill. Without a leader, there is no change to resolve. */
     public static Duration period(Drill drill) {
+        if (drill.load().closedLoop()) {
+            return CLOSED_LOOP_PERIOD;
+        }
         return drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE
                 ? LONG_DRILL_PERIOD
                 : PERIOD;
