@@ -29,14 +29,14 @@ keep() {
     [ ! -d "$MUSTER_STATE_HOME/runs" ] || cp -r "$MUSTER_STATE_HOME/runs/." "$1/"
 }
 
-# count NAME ROUNDS EXIT TEXT WORD...: counts the runs of Muster that end with this exit code, and print this text. EXIT is a pattern.
+# count NAME ROUNDS EXIT TEXT WORD...: counts the runs of Muster that end with this exit code, and print this text.
 count() {
     name=$1 total=$2 wanted=$3 text=$4 found=0
     shift 4
     for round in $(seq "$total"); do
         "$tree/muster" "$@" -o json >"$scratch/out" 2>&1
         code=$?
-        if echo "$code" | grep -qx "$wanted" && grep -q "$text" "$scratch/out"; then
+        if [ "$code" = "$wanted" ] && grep -q "$text" "$scratch/out"; then
             found=$((found + 1))
         else
             echo "$name, round $round: exit $code" >&2
@@ -46,8 +46,7 @@ count() {
         rm -rf "$MUSTER_STATE_HOME"/runs/*
     done
     echo "$name: $found of $total"
-    [ "$wanted" = 0 ] || found=$((found + total / 20))
-    [ "$found" -ge "$total" ] || result=1
+    [ "$((found + (wanted > 0) * (total / 20)))" -ge "$total" ] || result=1
 }
 
 # bug TEXT WORD...: this command names the bug of the current case with this text.
@@ -114,8 +113,8 @@ for each; do
         one-node) in_own_lab count "$each" "$rounds" 0 holds run node-txn --nodes 1 ;;
         tells-all-twice) in_own_lab bug 'send too much' run node-broadcast-cost ;;
         node-broadcast-cost) in_own_lab count "$each" "$rounds" 0 holds run "$each" ;;
-        # A flood leaves no evidence for a verdict, unless it also delays an election beyond its limit.
-        floods) count "$each" "$rounds" '[12]' 'flood each other' run node-election --program "$bugs $each" ;;
+        # A flood leaves no evidence for a verdict, so the run is undecided.
+        floods) count "$each" "$rounds" 2 'flood each other' run node-election --program "$bugs $each" ;;
         right-counter) count "$each" "$rounds" 0 holds run node-counter --program "$bugs $each" ;;
         starters) starters ;;
         ring) count ring "$rounds" 0 holds node ring ;;

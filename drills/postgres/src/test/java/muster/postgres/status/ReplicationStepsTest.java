@@ -211,8 +211,7 @@ class ReplicationStepsTest {
     /** The servers share a host, so each needs its own port and slot back, which pg_rewind replaces by the primary's. */
     private static void rewind(TypedSteps cluster, String server, String step) throws Exception {
         cluster.stop(server);
-        // On a busy machine, status may not get through the WAL in time, and offers a copy as the second choice.
-        cluster.type(TypedSteps.after("user: ", step).replaceFirst("(?s); if it refuses: .*", ""));
+        cluster.type(TypedSteps.after("user: ", step));
         cluster.type("printf '%%s\\n' port=%d \"primary_slot_name=''\" \"cluster_name='%s'\" >>%s/postgresql.auto.conf"
                 .formatted(cluster.servers.member(server).client().getPort(), server, cluster.data(server)));
         cluster.start(server);
