@@ -184,6 +184,7 @@ case $verb in
         echo "$name: is to be switched off by hand"
         ;;
     unplugged)
+        [ -n "${7:-}" ] || { echo "$name: its earlier boot id is unknown" && exit 1; }
         boot=$(cat /proc/sys/kernel/random/boot_id)
         [ "$boot" != "$7" ] || { echo "$name: still answers: it was not switched off" && exit 1; }
         echo "$name: was switched off and has booted again"

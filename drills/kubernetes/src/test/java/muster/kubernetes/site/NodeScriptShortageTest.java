@@ -75,7 +75,7 @@ final class NodeScriptShortageTest {
             away=$data/server/db/muster-away
             lost=$data/server/db/muster-lost
             mkdir -p $etcd /var/lib/muster /var/lib/units /var/lib/kubelet/pods/uid
-            server() { sh k3s-server.sh "$1" n1 127.0.0.1 k3s 2379 127.0.0.1/2379; }
+            server() { sh k3s-server.sh "$1" n1 127.0.0.1 k3s 2379 127.0.0.1/2379 ${2+"$2"}; }
             lost_disk() { sh lost-disk.sh "$1" n1 127.0.0.1 $data; }
             member() { sh k3s-member.sh "$1" n1 127.0.0.1 $data 127.0.0.1; }
             disk() { sh k3s-disk.sh "$1" n1 127.0.0.1 $data; }
@@ -209,6 +209,22 @@ final class NodeScriptShortageTest {
     void serverStoppedByOthers_staysStopped(String undo) throws IOException, InterruptedException {
         Shell.Result result = run("ends", Shortage.NO_INODE, undo + " && cat /mnt/state; grep start /mnt/asked");
         assertThat(result.out()).as(result.err()).endsWith("\ninactive\n");
+    }
+
+    @Test
+    void powerCut_isSeenOnlyByAnotherBootId_evenAfterTheNodeHealedItself() throws IOException, InterruptedException {
+        Shell.Result result = run(
+                "server unplug; ends; server return",
+                Shortage.NO_INODE,
+                "for id in earlier $(cat /proc/sys/kernel/random/boot_id) ''; do server unplugged \"$id\"; echo $?; done");
+        assertThat(result.out()).as(result.err()).endsWith("""
+                n1: was switched off and has booted again
+                0
+                n1: still answers: it was not switched off
+                1
+                n1: its earlier boot id is unknown
+                1
+                """);
     }
 
     @Test
