@@ -162,6 +162,11 @@ public record LeaderElected(Duration within) implements WorkloadCheck, Check.Lim
                             + " raise its term and send request_vote to the others.",
                     List.of());
         }
+        // Votes that wait behind a flood arrive after their term, so nothing is known about the rules of the election.
+        Optional<String> flood = trace.flood();
+        if (flood.isPresent()) {
+            return new Verdict.Undecided("not measured", flood.get());
+        }
         String types = trace.of(NodeEvent.Sent.class)
                 .map(NodeEvent.Sent::type)
                 .distinct()

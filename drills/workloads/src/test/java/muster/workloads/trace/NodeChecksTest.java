@@ -216,6 +216,20 @@ class NodeChecksTest {
         assertThat(judge(new LeaderElected(Duration.ofSeconds(10))).why()).contains("2 messages of type \"LEADS\"");
     }
 
+    @Test
+    void floodThatPreventsEveryElection_isNamedInsteadOfTheElection() {
+        LongStream.rangeClosed(1, 6)
+                .forEach(term -> run.message(term * 100, "m1", "m2", NodeEvent.Meaning.ASKS_VOTE, term));
+        assertBroken(new LeaderElected(Duration.ofSeconds(10)), "asked for votes in 6 terms");
+
+        run.node(new NodeEvent.Truncated("m1", 700 * MILLI));
+
+        assertThat(judge(new LeaderElected(Duration.ofSeconds(10))))
+                .isInstanceOfSatisfying(
+                        Verdict.Undecided.class,
+                        verdict -> assertThat(verdict.why()).contains("flood each other"));
+    }
+
     @ParameterizedTest
     @CsvSource({"1, true", "10, false"})
     void flood_isNamedBeforeTheRecordIsFull(int everyMillis, boolean flood) {
