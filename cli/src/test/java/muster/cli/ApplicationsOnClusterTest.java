@@ -4,6 +4,7 @@ import static muster.cli.TestApplications.NAMESPACE;
 import static muster.cli.TestApplications.NODES;
 import static muster.cli.TestApplications.SHORT;
 import static muster.cli.TestApplications.deploy;
+import static muster.cli.TestApplications.scalePostgres;
 import static muster.cli.TestApplications.sh;
 import static muster.cli.TestApplications.twice;
 import static muster.cli.TestApplications.url;
@@ -76,15 +77,6 @@ final class ApplicationsOnClusterTest {
     @AfterAll
     static void restorePostgres() throws Exception {
         scalePostgres(2);
-    }
-
-    /** The PostgreSQL pods of the other tests keep their data in an emptyDir. Evicting the primary would leave them without one for good. */
-    private static void scalePostgres(int replicas) throws Exception {
-        sh("n1", """
-                kubectl -n muster-postgres get statefulset postgres >/dev/null 2>&1 || exit 0
-                kubectl -n muster-postgres scale statefulset postgres --replicas=%1$d
-                timeout 300 sh -c 'until [ "$(kubectl -n muster-postgres get pods --no-headers | grep -c "^postgres-.*%2$s")" = %1$d ]; do sleep 2; done'
-                """.formatted(replicas, replicas == 0 ? "" : " 1/1 "));
     }
 
     /** Finds the holder of the controller manager's lease, and a node that leads nothing. */
@@ -207,7 +199,7 @@ final class ApplicationsOnClusterTest {
         assertThat(check(report, "drain-completes").witness())
                 .anyMatch(line -> line.contains("budget %s/keep".formatted(NAMESPACE)));
         assertThat(sh("n1", cordon)).isEmpty();
-        Process drill = started(java(words));
+        Process drill = started(Typed.java(words));
         try {
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofSeconds(2))
@@ -229,7 +221,10 @@ final class ApplicationsOnClusterTest {
         List<String> words = run("k3s-cold-start", other, "one");
         words.addAll(List.of("--confirm", "home", "--hold", "1s"));
         Process drill = started(List.of(
-                "script", "-qefc", ShellCommand.of("exec").with(java(words)).text(), "/dev/null"));
+                "script",
+                "-qefc",
+                ShellCommand.of("exec").with(Typed.java(words)).text(),
+                "/dev/null"));
         StringBuilder output = new StringBuilder();
         try (BufferedReader lines = drill.inputReader(StandardCharsets.UTF_8);
                 PrintStream keys = new PrintStream(drill.getOutputStream(), true, StandardCharsets.UTF_8)) {
@@ -383,20 +378,6 @@ final class ApplicationsOnClusterTest {
         Typed run = typed(words.toArray(String[]::new));
         SoundRun.require(run, state, words.get(1).replaceAll(".*/|\\.yaml", ""));
         return Json.read(Findings.class, run.out());
-    }
-
-    private static List<String> java(List<String> words) {
-        return Stream.concat(
-                        Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin/java")
-                                        .toString(),
-                                "@launcher/jvm.options",
-                                "-Dmuster.home=..",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Main.class.getName()),
-                        words.stream())
-                .toList();
     }
 
     private static Process started(List<String> command) throws IOException {

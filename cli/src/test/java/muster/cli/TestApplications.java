@@ -67,6 +67,15 @@ final class TestApplications {
         return manifest.replace("replicas: 1", "replicas: 2");
     }
 
+    /** The PostgreSQL pods of the other tests keep their data in an emptyDir. Evicting the primary would leave them without one for good. */
+    static void scalePostgres(int replicas) throws Exception {
+        sh("n1", """
+                kubectl -n muster-postgres get statefulset postgres >/dev/null 2>&1 || exit 0
+                kubectl -n muster-postgres scale statefulset postgres --replicas=%1$d
+                timeout 300 sh -c 'until [ "$(kubectl -n muster-postgres get pods --no-headers | grep -c "^postgres-.*%2$s")" = %1$d ]; do sleep 2; done'
+                """.formatted(replicas, replicas == 0 ? "" : " 1/1 "));
+    }
+
     /** Starts the new pods on one node, without tying them to it. */
     static void deploy(String node, String... manifests) throws Exception {
         String others = NODES.stream().filter(other -> !other.equals(node)).collect(Collectors.joining(" "));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import muster.cli.context.CliContext;
 import muster.cli.context.Terminal;
 import muster.cli.screen.Style;
@@ -51,5 +52,20 @@ record Typed(String out, String err, int exit) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent("MUSTER_ALLOW_UNSTEADY", "1");
         return all;
+    }
+
+    /** Returns the command that runs Muster as a process of its own, which a test can kill. */
+    static List<String> java(List<String> words) {
+        return Stream.concat(
+                        Stream.of(
+                                Path.of(System.getProperty("java.home"), "bin/java")
+                                        .toString(),
+                                "@launcher/jvm.options",
+                                "-Dmuster.home=..",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName()),
+                        words.stream())
+                .toList();
     }
 }

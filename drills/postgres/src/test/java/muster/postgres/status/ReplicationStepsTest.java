@@ -199,17 +199,22 @@ class ReplicationStepsTest {
             servers.sql("p2", "CREATE TABLE more AS SELECT generate_series(1, 100000)");
             servers.sql("p2", "CHECKPOINT");
             cluster.type(cluster.step(Kind.SPLIT_BRAIN, "both accept writes"));
-            rewind(cluster, "p1", cluster.check(Kind.SPLIT_BRAIN, "p1 on timeline 1 (read-only)", "COMMIT"));
+            rewind(cluster, "p1", Kind.SPLIT_BRAIN, "p1 on timeline 1 (read-only)");
             cluster.awaitGone(Kind.SPLIT_BRAIN, "");
 
-            rewind(cluster, "p3", cluster.check(Kind.DIVERGED_STANDBY, "p3 has", "COMMIT"));
+            rewind(cluster, "p3", Kind.DIVERGED_STANDBY, "p3 has");
             cluster.awaitGone(Kind.DIVERGED_STANDBY, "");
             cluster.await(status -> assertThat(status.summary()).endsWith("2 of 2 standbys follow"));
         }
     }
 
     /** The servers share a host, so each needs its own port and slot back, which pg_rewind replaces by the primary's. */
-    private static void rewind(TypedSteps cluster, String server, String step) throws Exception {
+    private static void rewind(TypedSteps cluster, String server, Kind kind, String words) throws Exception {
+        // A status that had no time to read the WAL back to the fork is not sure of a rewind. A later one must be.
+        String step = Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .until(() -> cluster.check(kind, words, "COMMIT"), advice -> !advice.contains("if it refuses"));
         cluster.stop(server);
         cluster.type(TypedSteps.after("user: ", step));
         cluster.type("printf '%%s\\n' port=%d \"primary_slot_name=''\" \"cluster_name='%s'\" >>%s/postgresql.auto.conf"
