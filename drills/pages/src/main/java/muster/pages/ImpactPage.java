@@ -55,7 +55,8 @@ public final class ImpactPage {
                 stops |= impact.effect().stops();
                 cells.add(new Cell(
                         String.join(", ", loss.nodes()),
-                        impact.describe(),
+                        // A narrow cell must not part a number from its unit.
+                        impact.describe().replaceAll("(?<=\\d) s\\b", "\u00a0s"),
                         "",
                         "effect " + StoredNames.kebab(impact.effect().name()),
                         impact.effect() == ApplicationImpact.Effect.UNAFFECTED ? "" : "#" + id(loss)));
