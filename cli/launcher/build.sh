@@ -21,7 +21,7 @@ build() {
     }
     # Another launch may have finished the build while this one waited.
     stale || return 0
-    echo "muster: building, about a minute (log: $log)" >&2
+    echo "muster: building, up to a few minutes (log: $log)" >&2
     # The stamp has the time at which the build started, so that files saved during the build count as newer.
     : >"$target/stamp.new"
     if ! JAVA_HOME="$java_home" mvn -B -ntp -Dstyle.color=never -f "$home/pom.xml" -P command -Dmuster.commit="$(commit_suffix)" package >"$log" 2>&1 </dev/null 8>&-; then
