@@ -83,7 +83,7 @@ final class ServerFaults {
                         ShellCommand.of("true"),
                         command("restore", member),
                         command("answers", member));
-            case ResolvedFault.Reboot _ -> scripts(member, "reboot", "rebooted", "return", "returned");
+            case ResolvedFault.Reboot _ -> newBoot(member, "reboot", "rebooted");
             case ResolvedFault.Impair impair -> {
                 requireClientsComeIn(impair);
                 yield answering(member, filters.impair(impair, others(member)));
@@ -93,7 +93,7 @@ final class ServerFaults {
             case ResolvedFault.FillDisk _ -> noSpace.fillDisk(server(member));
             case ResolvedFault.LoseData _ -> this.member.lose(server(member));
             case ResolvedFault.LoseDisk _ -> recovery.lose(member);
-            case ResolvedFault.PowerCut _ -> powerCut(member);
+            case ResolvedFault.PowerCut _ -> newBoot(member, "unplug", "unplugged");
             case ResolvedFault.LoseNode _ -> nodeLoss.lose(member, List.of());
             case ResolvedFault.Drain _ -> cordon(member);
             // The API deletes the pod. Its node only admits the fault, so that a halt or another drill prevents it.
@@ -112,15 +112,16 @@ final class ServerFaults {
         };
     }
 
-    private FaultScripts powerCut(Member member) {
+    /** A node that has booted again heals itself and deletes its record, so the verification gets the earlier boot id from here. */
+    private FaultScripts newBoot(Member member, String inject, String verify) {
         Shell.Result boot =
                 NodePrecheck.ask(access, member.node(), ShellCommand.of("cat", "/proc/sys/kernel/random/boot_id"));
         if (!boot.ok()) {
             throw NodePrecheck.refusal(boot);
         }
         return new FaultScripts(
-                command("unplug", member),
-                command("unplugged", member).with(boot.out().strip()),
+                command(inject, member),
+                command(verify, member).with(boot.out().strip()),
                 command("return", member),
                 command("returned", member));
     }

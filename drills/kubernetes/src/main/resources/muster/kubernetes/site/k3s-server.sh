@@ -13,7 +13,7 @@
 #   restore     as resume; also starts a server that somebody else stopped
 #   serve       as start; restarts the server if neither API server nor kubelet listens after that
 #   reboot      reboots the node gracefully
-#   rebooted    exit 0 if the node has rebooted since, or is shutting down
+#   rebooted    as unplugged; also exit 0 if the node is shutting down
 #   unplug      only records the boot id: a person cuts the power
 #   unplugged   exit 0 if the boot id differs from a further argument. The record cannot tell: a node that heals itself deletes it
 #   hold        prevents restarts; a running server keeps running
@@ -167,8 +167,8 @@ case $verb in
         echo "$name: reboots gracefully"
         ;;
     rebooted)
-        [ -s "$before" ] || { echo "$name: no reboot was requested" && exit 1; }
-        if ! same_boot; then
+        [ -n "${7:-}" ] || { echo "$name: its earlier boot id is unknown" && exit 1; }
+        if [ "$(cat /proc/sys/kernel/random/boot_id)" != "$7" ]; then
             echo "$name: has restarted"
         elif [ "$(systemctl is-system-running || :)" = stopping ]; then
             echo "$name: is shutting down"

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -211,20 +212,21 @@ final class NodeScriptShortageTest {
         assertThat(result.out()).as(result.err()).endsWith("\ninactive\n");
     }
 
-    @Test
-    void powerCut_isSeenOnlyByAnotherBootId_evenAfterTheNodeHealedItself() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @CsvSource({
+        "unplugged, was switched off and has booted again, still answers: it was not switched off",
+        "rebooted, has restarted, still runs"
+    })
+    void newBoot_isSeenOnlyByAnotherBootId_evenAfterTheNodeHealedItself(String verb, String seen, String unseen)
+            throws IOException, InterruptedException {
         Shell.Result result = run(
                 "server unplug; ends; server return",
                 Shortage.NO_INODE,
-                "for id in earlier $(cat /proc/sys/kernel/random/boot_id) ''; do server unplugged \"$id\"; echo $?; done");
-        assertThat(result.out()).as(result.err()).endsWith("""
-                n1: was switched off and has booted again
-                0
-                n1: still answers: it was not switched off
-                1
-                n1: its earlier boot id is unknown
-                1
-                """);
+                "for id in earlier $(cat /proc/sys/kernel/random/boot_id) ''; do server %s \"$id\"; echo $?; done"
+                        .formatted(verb));
+        assertThat(result.out())
+                .as(result.err())
+                .endsWith("n1: %s\n0\nn1: %s\n1\nn1: its earlier boot id is unknown\n1\n".formatted(seen, unseen));
     }
 
     @Test
