@@ -162,7 +162,7 @@ public record LeaderElected(Duration within) implements WorkloadCheck, Check.Lim
                             + " raise its term and send request_vote to the others.",
                     List.of());
         }
-        // Votes that wait behind a flood arrive after their term, so nothing is known about the rules of the election.
+        // A flood can delay votes beyond their term, so a failed election says nothing about the rules that it follows.
         Optional<String> flood = trace.flood();
         if (flood.isPresent()) {
             return new Verdict.Undecided("not measured", flood.get());
