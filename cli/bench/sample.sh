@@ -13,8 +13,11 @@ echo "\$ ./muster run $drill" >"$scratch/terminal"
 export LC_ALL=C.UTF-8 XDG_CACHE_HOME="${XDG_CACHE_HOME:-$HOME/.cache}"
 HOME="$scratch" MUSTER_STATE_HOME="$scratch/.local/state/muster" \
     "$tree/muster" run "$drill" >>"$scratch/terminal" 2>&1 || { cat "$scratch/terminal" && exit 1; }
+# The raw files are too large to keep, so their links become text.
+raw='command\.txt|drill\.yaml|plan\.json|[a-z]+\.jsonl'
 for file in adr.md junit.xml report.html report.json report.md runbook.md; do
-    sed "s|$scratch|~|g" "$scratch/.local/state/muster/runs/$drill/latest/$file" >"$out/$file"
+    sed -E -e "s|$scratch|~|g" -e "s#\[($raw)\]\([^)]*\)#\1#g" -e "s#<a href=\"($raw)\">[^<]*</a>#\1#g" \
+        "$scratch/.local/state/muster/runs/$drill/latest/$file" >"$out/$file"
 done
 
 {
@@ -22,5 +25,8 @@ done
     echo '<pre style="margin: 20px; font: 15px/20px DejaVu Sans Mono, monospace">'
     sed 's/&/\&amp;/g; s/</\&lt;/g; s|✓|<i>&</i>|; s|  holds  |<i>&</i>|; s|^[A-Z].*|<b>&</b>|' "$scratch/terminal"
 } >"$scratch/terminal.html"
-chromium --headless --no-sandbox --disable-gpu --disable-background-networking --hide-scrollbars --user-data-dir="$scratch/profile" \
+# Chromium does not start as root with its sandbox.
+unconfined=''
+[ "$(id -u)" != 0 ] || unconfined=--no-sandbox
+chromium --headless ${unconfined:+"$unconfined"} --disable-gpu --disable-background-networking --hide-scrollbars --user-data-dir="$scratch/profile" \
     --window-size="780,$(($(wc -l <"$scratch/terminal") * 20 + 40))" --screenshot="$out/terminal.png" "$scratch/terminal.html"
