@@ -3,7 +3,9 @@ package muster.study.exam;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -14,6 +16,7 @@ import muster.engine.evidence.Evidence;
 import muster.engine.evidence.ServerLog;
 import muster.engine.member.LeadershipView;
 import muster.engine.member.StatusSample;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the tasks on etcd.
@@ -80,9 +83,8 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
             return TaskFinding.failed(
                     "%s was down for only %s, too short to observe the others.".formatted(dead, length));
         }
-        LeadershipView view = LastStatus.before(evidence, period.toNanos());
-        if (!(view.leadership() instanceof LeadershipView.AgreedLeader agreed)
-                || agreed.leader().equals(dead)) {
+        LeadershipView.AgreedLeader agreed = lastLeaderWithin(period);
+        if (agreed == null) {
             return TaskFinding.failed(
                     "While %s was down for %s, no majority followed a leader.".formatted(dead, length));
         }
@@ -107,6 +109,26 @@ record EtcdTasks(Evidence evidence, List<ServerLog> logs) {
                         agreed.leader(),
                         agreed.term(),
                         Quantities.count(written, "write")));
+    }
+
+    /** Every sample of the period counts: on a busy machine, the last one alone may have timed out. */
+    private LeadershipView.@Nullable AgreedLeader lastLeaderWithin(Interval period) {
+        List<StatusSample> samples = evidence.statusSamples().stream()
+                .filter(sample ->
+                        sample.askedNanos() >= period.fromNanos() && sample.answeredNanos() <= period.toNanos())
+                .sorted(Comparator.comparingLong(StatusSample::answeredNanos))
+                .toList();
+        Map<String, StatusSample> latest = new HashMap<>();
+        LeadershipView.AgreedLeader last = null;
+        for (StatusSample sample : samples) {
+            latest.put(sample.member(), sample);
+            if (latest.size() == evidence.facts().members().size()
+                    && new LeadershipView(List.copyOf(latest.values())).leadership()
+                            instanceof LeadershipView.AgreedLeader agreed) {
+                last = agreed;
+            }
+        }
+        return last;
     }
 
     private List<MemberOutage> outages() {

@@ -7,17 +7,14 @@ import muster.engine.member.LeadershipView;
 import muster.engine.member.Member;
 import muster.engine.member.StatusSample;
 
-/** The latest status of every member before a given time. */
+/** The latest status of every member. */
 public final class LastStatus {
 
     private LastStatus() {}
 
     /** Returns the status at the end of the last step. */
     public static LeadershipView atEnd(Evidence evidence) {
-        return before(evidence, evidence.stepsEndNanos());
-    }
-
-    static LeadershipView before(Evidence evidence, long untilNanos) {
+        long untilNanos = evidence.stepsEndNanos();
         List<StatusSample> last = new ArrayList<>();
         for (Member member : evidence.facts().members()) {
             evidence.statusSamples().stream()

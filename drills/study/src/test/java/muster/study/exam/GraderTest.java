@@ -48,6 +48,21 @@ class GraderTest {
     }
 
     @Test
+    void quorum_isObserved_althoughTheLastSampleOfASurvivorTimedOut() {
+        Grade quorum = Solution.quiet(0, 10_000)
+                .etcdDead("m1", 10_000, 20_000)
+                .etcd("m2", 5, 11_500, 20_000, "m2")
+                .etcd("m2", 5, 11_500, 18_000, "m3")
+                .etcdSilent("m3", 18_000, 20_000)
+                .etcdWrites("m2", 12_000, 18_000)
+                .grades()
+                .get(1);
+
+        assertThat(quorum.why()).contains("2 of 3 members followed m2 in term 5");
+        assertThat(quorum.passed()).isTrue();
+    }
+
+    @Test
     void duringTheExam_recoveryIsMetOnceAllServersAreBack() {
         Grade split = bothWrite(Solution.killed())
                 .server("m1", "m1", 1, 40_000, END)
