@@ -10,7 +10,8 @@ is_root() { [ "$(id -u)" = 0 ]; }
 copy_tree() {
     [ ! -d "$1" ] || return 0
     mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude='surefire*' --exclude=newer-servers \
-        --exclude=./cli/target/dist --exclude=./cli/target/stages --exclude='./cli/target/*.log' ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
+        --exclude=./cli/target/dist --exclude=./cli/target/stages --exclude=./cli/target/verify-runs \
+        --exclude='./cli/target/*.log' ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
     ! is_root || chown -R "$2:$2" "$1"
 }
 
@@ -149,6 +150,11 @@ stage_programs() {
     count "each planted bug is caught and named" sh "$home/cli/bench/planted-bugs.sh" 1 planted
 }
 
+# kept_runs: prints the folder in which this stage leaves its runs for the stage "pages", and deletes the earlier ones.
+kept_runs() {
+    mkdir -p "$target/verify-runs" && rm -rf "$target/verify-runs/$stage" && echo "$target/verify-runs/$stage"
+}
+
 catalog_share() {
     as_ordinary env MUSTER_TEST_SHARE="$1/2" MUSTER_KEEP_RUNS="$user_home/runs" \
         sh "$copy/cli/src/test/launcher/catalog.sh" "$copy" lab "$untested" >"$results/catalog-$1.log" 2>&1 </dev/null
@@ -160,8 +166,8 @@ stage_catalog() {
     # A pipeline runs both at once. Unlike jobs in the background, they still get Ctrl-C.
     catalog_share 1 | catalog_share 2
     for share in 1 2; do add_log "$results/catalog-$share.log"; done
-    rm -rf "$target/verify-runs" && mkdir -p "$target/verify-runs"
-    [ ! -d "$user_home/runs" ] || mv "$user_home/runs" "$target/verify-runs/"
+    kept=$(kept_runs)
+    [ ! -d "$user_home/runs" ] || mv "$user_home/runs" "$kept"
 }
 
 stage_pages() {
@@ -181,6 +187,6 @@ stage_catalog_k3s() {
     enter_cluster || return 0
     # Applies the manifests, which some drills need.
     java_tests manifests cluster -Dtest='ManifestsTest#apply_*'
-    add_up sh "$scripts/catalog.sh" "$home" cluster "$untested"
+    add_up env MUSTER_KEEP_RUNS="$(kept_runs)" sh "$scripts/catalog.sh" "$home" cluster "$untested"
     leave_cluster
 }

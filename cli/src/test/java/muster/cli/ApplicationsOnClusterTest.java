@@ -57,25 +57,19 @@ final class ApplicationsOnClusterTest {
 
     @BeforeAll
     static void addSite() throws Exception {
+        String kubeconfig = "--kubeconfig=" + System.getenv("MUSTER_TEST_KUBECONFIG");
+        String context = "--context=" + System.getenv().getOrDefault("MUSTER_TEST_CONTEXT", "default");
+        String ssh = "--ssh=" + System.getenv("MUSTER_TEST_SSH_CONFIG");
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> typed(
-                                        "site",
-                                        "add",
-                                        "home",
-                                        "--kubeconfig",
-                                        System.getenv("MUSTER_TEST_KUBECONFIG"),
-                                        "--context",
-                                        System.getenv().getOrDefault("MUSTER_TEST_CONTEXT", "default"),
-                                        "--ssh",
-                                        System.getenv("MUSTER_TEST_SSH_CONFIG"))
-                                .exit()
-                        == 0);
+                .until(() ->
+                        typed("site", "add", "home", kubeconfig, context, ssh).exit() == 0);
         assertThat(typed("site", "allow", "home").exit()).isZero();
         scalePostgres(0);
     }
 
     @AfterAll
-    static void restorePostgres() throws Exception {
+    static void keepRunsAndRestorePostgres() throws Exception {
+        RecordedState.keepRuns(state);
         scalePostgres(2);
     }
 
@@ -87,15 +81,13 @@ final class ApplicationsOnClusterTest {
         holder = sh(
                 "n1",
                 "kubectl -n kube-system get lease kube-controller-manager -o 'jsonpath={.spec.holderIdentity}' | cut -d _ -f 1");
-        for (String node : NODES.reversed()) {
-            if (!node.equals(holder)
-                    && sh(node, "curl -s http://127.0.0.1:2381/metrics | grep ^etcd_server_is_leader")
-                            .endsWith("0")) {
-                idle = node;
-            }
-        }
-        other = NODES.stream()
-                .filter(node -> !List.of(holder, idle).contains(node))
+        idle = nodeBeside(holder, TestApplications.etcdLeader());
+        other = nodeBeside(holder, idle);
+    }
+
+    private static String nodeBeside(String... taken) {
+        return NODES.stream()
+                .filter(node -> !List.of(taken).contains(node))
                 .findFirst()
                 .orElseThrow();
     }
@@ -125,19 +117,8 @@ final class ApplicationsOnClusterTest {
                 web("image", SHORT).replace("busybox:1.37", "only-on:" + idle),
                 withBudget("budget"));
         deploy(other, twice(web("spread", SHORT)), web("elsewhere", SHORT));
-        List<String> words = run(
-                "k3s-node-outage",
-                holder,
-                "one",
-                "usual",
-                "spread",
-                "both",
-                "stateful",
-                "volume",
-                "selector",
-                "image",
-                "budget",
-                "elsewhere");
+        String services = "one usual spread both stateful volume selector image budget elsewhere";
+        List<String> words = run("k3s-node-outage", holder, services.split(" ", -1));
         words.addAll(List.of("--probe=address=" + url("elsewhere", idle), "--hold", "390s"));
 
         Findings report = confirmed(lightened(words));
@@ -170,6 +151,21 @@ final class ApplicationsOnClusterTest {
                 .as("the fault is too short")
                 .isEqualTo(VerdictKind.UNDECIDED);
         assertThat(check(report, "as-predicted").why()).contains("hidden: predicted unaffected", "hidden dependency");
+    }
+
+    @Test
+    void reboot_stopsTheApplicationOfTheLeadersNode_untilItIsBack() throws Exception {
+        deploy(TestApplications.etcdLeader(), web("wiki", ""));
+        deploy(idle, web("elsewhere", ""));
+
+        Typed run = typed(run("k3s-server-reboot", idle, "wiki", "elsewhere").toArray(String[]::new));
+
+        SoundRun.require(run, state, "k3s-server-reboot");
+        Findings report = Json.read(Findings.class, run.out());
+        ProbeResult wiki = probe(report, "wiki");
+        assertThat(wiki.summary()).startsWith("down ");
+        assertThat(wiki.lane().getLast().state()).isEqualTo("answers");
+        assertThat(wiki.failed()).isGreaterThan(10 + probe(report, "elsewhere").failed());
     }
 
     @Test

@@ -35,10 +35,9 @@ final class BrowserLayout {
                                     "<script src=\"%s\"></script>"
                                             .formatted(BrowserLayout.class.getResource("layout.js")))));
             Path log = scratch.resolve("chromium.log");
-            Process browser = new ProcessBuilder(
+            ProcessBuilder command = new ProcessBuilder(
                             "chromium",
                             "--headless",
-                            "--no-sandbox",
                             "--disable-gpu",
                             "--disable-background-networking",
                             "--host-resolver-rules=MAP * ~NOTFOUND",
@@ -47,8 +46,12 @@ final class BrowserLayout {
                             "--user-data-dir=" + scratch.resolve("profile"),
                             "--dump-dom",
                             frames.toUri().toString())
-                    .redirectError(log.toFile())
-                    .start();
+                    .redirectError(log.toFile());
+            if (Files.getAttribute(frames, "unix:uid").equals(0)) {
+                // Chromium does not start as root with its sandbox.
+                command.command().add(1, "--no-sandbox");
+            }
+            Process browser = command.start();
             Matcher result =
                     RESULT.matcher(new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             browser.waitFor();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Takes the recorded runs, and those of the state folder in {@code MUSTER_TEST_RUNS}, through every page, and their reports through a browser. */
+/** Takes the recorded runs, and those that other stages left in {@code MUSTER_TEST_RUNS}, through every page, and their reports through a browser. */
 @Tag("pages")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class EveryRunTest {
@@ -46,11 +46,14 @@ class EveryRunTest {
     static void collect() throws Exception {
         RecordedState.addBusyRuns(all);
         RecordedState.addProgramRuns(all);
-        Path more = Path.of(System.getenv().getOrDefault("MUSTER_TEST_RUNS", ""), "runs");
-        if (Files.isDirectory(more)) {
-            RecordedState.copy(more, all.resolve("runs"));
-        } else {
-            System.out.println("untested: the pages of every drill: the stage catalog has not made their runs");
+        for (String stage : List.of("catalog", "catalog-k3s", "cluster")) {
+            Path more = Path.of(System.getenv().getOrDefault("MUSTER_TEST_RUNS", ""), stage);
+            if (Files.isDirectory(more)) {
+                RecordedState.copy(more, all.resolve("runs"));
+            } else {
+                System.out.println(
+                        "untested: the pages of the drills of the stage %s: it has made no runs".formatted(stage));
+            }
         }
         assertThat(Typed.muster(all, Map.of(), "runs").err()).doesNotContain("keeps its earlier report");
     }

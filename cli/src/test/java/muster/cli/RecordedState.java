@@ -43,6 +43,14 @@ final class RecordedState {
         copy(Path.of(recorded), state);
     }
 
+    /** Copies the runs to the folder that {@code MUSTER_KEEP_RUNS} names, if any, for {@link EveryRunTest}. */
+    static void keepRuns(Path state) throws IOException {
+        String kept = System.getenv("MUSTER_KEEP_RUNS");
+        if (kept != null && Files.isDirectory(state.resolve("runs"))) {
+            copy(state.resolve("runs"), Path.of(kept));
+        }
+    }
+
     static void copy(Path recorded, Path state) throws IOException {
         try (Stream<Path> files = Files.walk(recorded)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -98,6 +98,16 @@ final class TestApplications {
                         .formatted(NAMESPACE));
     }
 
+    static String etcdLeader() throws Exception {
+        for (String node : NODES) {
+            if (sh(node, "curl -s http://127.0.0.1:2381/metrics | grep ^etcd_server_is_leader")
+                    .endsWith("1")) {
+                return node;
+            }
+        }
+        throw new AssertionError("etcd has no leader");
+    }
+
     static String url(String service, String node) throws Exception {
         return sh(
                 "n1",
