@@ -4,7 +4,7 @@
 
 practice=${MUSTER_TEST_RIG:-$home/drills/kubernetes/src/test/rig/rig}
 practice_state=${RIG:-/var/tmp/muster-rig}
-cluster_started=''
+cluster_started='' cluster_locked=''
 # Not empty if the environment names a cluster.
 cluster_named=${MUSTER_TEST_KUBECONFIG:-}${MUSTER_TEST_SSH_CONFIG:-}
 
@@ -37,6 +37,13 @@ enter_cluster() {
         return 0
     fi
     find_practice_cluster || return 1
+    # Each lane has its own practice cluster.
+    lane=$(stage_field "$stage" lane)
+    export RIG_NUMBER="${lane#cluster}"
+    cluster_state=$practice_state${RIG_NUMBER:+/$RIG_NUMBER} cluster_log=$target/$lane.log
+    mkdir -p "$cluster_state" && exec 6>"$cluster_state/verify.lock"
+    flock -n 6 || { echo "waiting for another verify, which uses the practice cluster" && flock 6; }
+    cluster_locked=yes
     form=${1:-${RIG_INSTALL:-}}
     if ! practice_is_on; then
         cluster_started=yes
@@ -44,21 +51,21 @@ enter_cluster() {
     elif [ -n "$form" ]; then
         no_cluster "the practice cluster is in use, and must be installed anew; stop it with '$practice down'" || return 1
     fi
-    echo "the practice cluster${form:+, installed by $form} (log: $target/cluster.log)"
-    if ! env ${form:+RIG_INSTALL="$form"} timeout 1800 "$practice" up </dev/null >"$target/cluster.log" 2>&1; then
-        no_cluster "the practice cluster does not start: $(tail -n 1 "$target/cluster.log")"
+    echo "the practice cluster${form:+, installed by $form} (log: $cluster_log)"
+    if ! env ${form:+RIG_INSTALL="$form"} timeout 1800 "$practice" up </dev/null 6>&- >"$cluster_log" 2>&1; then
+        no_cluster "the practice cluster does not start: $(tail -n 1 "$cluster_log")"
         leave_cluster
         return 1
     fi
-    export MUSTER_TEST_KUBECONFIG="$practice_state/kubeconfig" MUSTER_TEST_CONTEXT=default
-    export MUSTER_TEST_SSH_CONFIG="$practice_state/ssh_config" MUSTER_TEST_NODE=n1
+    export MUSTER_TEST_KUBECONFIG="$cluster_state/kubeconfig" MUSTER_TEST_CONTEXT=default
+    export MUSTER_TEST_SSH_CONFIG="$cluster_state/ssh_config" MUSTER_TEST_NODE=n1
 }
 
-# leave_cluster: takes the practice cluster down if enter_cluster started it.
+# leave_cluster: takes the practice cluster down if enter_cluster started it, and releases its lock.
 leave_cluster() {
-    [ -n "$cluster_started" ] || return 0
-    cluster_started=''
-    "$practice" down </dev/null >>"$target/cluster.log" 2>&1
+    [ -z "$cluster_started" ] || "$practice" down </dev/null >>"$cluster_log" 2>&1
+    [ -z "$cluster_locked" ] || flock -u 6
+    cluster_started='' cluster_locked=''
 }
 
 # on_cluster SCRIPT WORD...: runs a script of cli/bench on the cluster.
@@ -71,7 +78,9 @@ on_cluster() {
 
 stage_cluster() {
     enter_cluster || return 0
+    MUSTER_KEEP_RUNS=$(kept_runs) && export MUSTER_KEEP_RUNS
     java_tests cluster 'cluster & !installation' -Dtest="$(tagged cluster "$home")"
+    unset MUSTER_KEEP_RUNS
     require_reports "$home" cluster cluster installation
     count "Muster killed in the middle of a drill on a cluster leaves nothing" on_cluster cluster.sh --first 10 --cuts 1 --only cuts
     count "Muster killed in the middle of a drill of PostgreSQL in pods leaves nothing" on_cluster pods.sh --cuts 2 --first 5

@@ -21,10 +21,11 @@ run_stage() {
     [ "$failed" != "$failed_before" ] || echo passed >"$results/$stage"
 }
 
-# A second verify has its own counters and temporary files. It must not build, even if a source changes meanwhile.
+# A second verify has its own counters and temporary files. It must not build, even if a source changes meanwhile. Its own session lets one
+# signal end all of its processes. Where Linux shares the processors among sessions, it also keeps a lane that computes from starving the others.
 start_in_background() {
     echo "== $stage starts (log: $results/$stage.log)"
-    MUSTER_VERIFY_RESET='' MUSTER_VERIFY_BUILT=yes "$home/verify" --no-install "$stage" >"$results/$stage.log" 2>&1 &
+    MUSTER_VERIFY_RESET='' MUSTER_VERIFY_BUILT=yes setsid "$home/verify" --no-install "$stage" >"$results/$stage.log" 2>&1 &
     running="$running $stage:$!"
 }
 
@@ -55,7 +56,7 @@ collect_ended() {
 }
 
 leave_background() {
-    for job in $running; do kill "${job#*:}" 2>/dev/null; done
+    for job in $running; do kill -TERM "-${job#*:}" 2>/dev/null; done
     for job in $running; do wait "${job#*:}"; done
 }
 
@@ -78,7 +79,7 @@ start_ready() {
 print_plan() {
     echo "== Plan: the lanes run beside each other"
     for stage in $stages; do echo "$stage $(stage_field "$stage" lane)"; done |
-        awk '{ lane = $2 ? $2 : "alone"; names[lane] = names[lane] " " $1 } END { for (lane in names) printf "  %-8s%s\n", lane, names[lane] }' | sort
+        awk '{ lane = $2 ? $2 : "alone"; names[lane] = names[lane] " " $1 } END { for (lane in names) printf "  %-9s%s\n", lane, names[lane] }' | sort
 }
 
 run_stages() {

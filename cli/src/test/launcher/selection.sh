@@ -10,28 +10,29 @@ contracts|quick|2|contract|contracts of stores and sites on real servers|lab|
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C|lab|
 launcher|quick|1||the launcher, and verify itself|lab|
 servers|full|15|servers|Java tests on real servers|java|patroni
-hosts|full|6|hosts|runbooks on Debian hosts under systemd|java|systemd-nspawn debootstrap bwrap
 backups|full|6|backups|backup verify on real backups of every tool|java|bwrap pgbackrest barman etcdctl zstd lz4 xz bzip2
 s3|full|2|s3|backup verify on barman-cloud, with SeaweedFS|java|bwrap barman-cloud-restore
-install|full|3||first start of a clean copy; installing packages|java|
-package|full|10||archive, .deb and clone on a Debian without Java|java|debootstrap git
 users|full|2||secrets; what other users can reach of a lab|lab|
-drills|full|14||sample drills at full length, tour, exam, practice||
-dashboards|full|1|drills|every panel on the metrics of the sample drills||
 commands|full|3||commands on a lab that changes|lab|
 recovery|full|8||kill -9 at every step, signals, two runs at once|lab|
+catalog|full|20||every drill for the lab once, with shortened times|lab|
+tutorials|full|5||the commands of the tutorials, as printed|lab|python3
 programs|full|12||each bug planted in a program of nodes is named|lab|
 cluster|cluster|20|cluster|tests on a K3s cluster|cluster|
-installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup|cluster|
 lab-k3s|cluster|2||a lab with one K3s server|cluster|systemd-nspawn debootstrap
-catalog|full|20||every drill for the lab once, with shortened times|lab|
-pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium
-tutorials|full|5||the commands of the tutorials, as printed|lab|python3
-catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster|'
+hosts|full|6|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspawn debootstrap bwrap
+installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
+catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster1|
+install|full|3||first start of a clean copy; installing packages|cluster1|
+package|full|10||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
+drills|full|14||sample drills at full length, tour, exam, practice||
+dashboards|full|1|drills|every panel on the metrics of the sample drills||
+pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium'
 
-# stage_field NAME text|lane|needs: prints that column of the stage.
+# stage_field NAME text|lane|needs: prints that column of the stage. A cluster that the environment names is the only one, so it has one lane.
 stage_field() {
-    echo "$stage_table" | awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "text" ? $5 : field == "lane" ? $6 : $7 }'
+    echo "$stage_table" | sed "${cluster_named:+s/|cluster1|/|cluster|/}" |
+        awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "text" ? $5 : field == "lane" ? $6 : $7 }'
 }
 
 # stages_of RUN...: prints the names of the stages of these runs, in their order.
