@@ -213,8 +213,12 @@ final class PostgresStatusText {
                 .map(this::name)
                 .toList();
         SynchronousStandbys wanted = facts.commits().wanted();
-        if (!facts.commits().synchronous() || waitedFor.isEmpty()) {
+        if (!facts.commits().synchronous()) {
             return promoted + "; commits do not wait for a standby, so a failover can lose the latest commits";
+        }
+        if (waitedFor.isEmpty()) {
+            return "%s; commits wait for %s, not for %s, so a failover can lose the latest commits"
+                    .formatted(promoted, awaited(facts), standbys);
         }
         if (!promoter.isEmpty()) {
             // The promoter selects the standby by its own rules. Patroni selects one that commits wait for.

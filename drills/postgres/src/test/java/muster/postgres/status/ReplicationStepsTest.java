@@ -119,6 +119,7 @@ class ReplicationStepsTest {
             cluster.awaitGone(Kind.SERVER_DOWN, "");
 
             cluster.set("p1", "synchronous_standby_names = 'db2'");
+            cluster.await(status -> assertThat(status.tolerates()).contains("commits wait for db2, not for p2"));
             cluster.cure(Kind.COMMITS_WAIT, "is db2); p2 streams under the name walreceiver");
             cluster.await(status -> assertThat(status.commits()).contains("wait for p2"));
             assertThat(cluster.servers.sql("p1", "SHOW synchronous_standby_names"))
