@@ -108,7 +108,7 @@ observing() { grep -qs '"is":"step-began"' "$MUSTER_STATE_HOME"/runs/observe/*/j
 ) &
 muster observe --for 12s
 wait $!
-check "observe infers a fault that it did not make" all 'ended 0' 'printed "fault inferred"'
+check "observe infers a fault that it did not make" all 'ended 0' 'tr -s "\n" " " <"$scratch/out" | grep -q "fault inferred"'
 muster status
 check "status tells a member that died" all 'ended 1' 'printed "degraded, tolerates 0 more"' 'printed "lab up"'
 muster run etcd-leader-kill

@@ -77,10 +77,10 @@ servers="postgresql://127.0.0.1:$PGPORT_p1/muster,postgresql://127.0.0.1:$PGPORT
 ports="$PGPORT_p1 $PGPORT_p2" passwords=$PGPASSFILE
 unset PGHOST PGPORT PGDATABASE PGPASSFILE PGUSER
 
-PGUSER=by_file muster status --servers "$servers" --debug
+PGUSER=by_file muster status --servers "$servers" --timeout 30s --debug
 check "the password file lets in" ended 0
 export PGUSER=by_environment PGPASSWORD="$in_environment"
-muster status --servers "$servers" --debug
+muster status --servers "$servers" --timeout 30s --debug
 check "the environment's password lets in" ended 0
 muster run postgres-failover --confirm lab
 # On a busy machine a check can be undecided.

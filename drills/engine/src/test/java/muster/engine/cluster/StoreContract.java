@@ -235,7 +235,9 @@ public abstract class StoreContract {
                 answers.add(client.send(
                         new Call(i, Operation.Kind.WRITE, "k" + i % 7, "v" + i, null), QuantityFormat.DEADLINE_LIMIT));
                 if ((i + 1) % writesUnderWay() == 0) {
-                    answers.getLast().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+                    for (CompletableFuture<Outcome> answer : answers.subList(i + 1 - writesUnderWay(), i + 1)) {
+                        answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+                    }
                 }
             }
             for (CompletableFuture<Outcome> answer : answers) {

@@ -47,9 +47,9 @@ final class KubernetesStoreContractTest extends StoreContract {
         return false;
     }
 
-    /** Concurrent writes to one object make an API server retry all but one of them: with 100, some would starve. */
+    /** Concurrent writes to one object make an API server retry all but one of them, so each register gets one at a time. */
     @Override
     protected int writesUnderWay() {
-        return 10;
+        return 7;
     }
 }
