@@ -60,13 +60,14 @@ leave_background() {
     for job in $running; do wait "${job#*:}"; done
 }
 
-# start_ready: starts the first waiting stage of each lane that is free.
+# start_ready: starts the first waiting stage of each lane that is free. More stages than one beyond the processors end no sooner, and their
+# servers time out.
 start_ready() {
     busy='' later=''
     for job in $running; do busy="$busy $(stage_field "${job%:*}" lane)"; done
     for stage in $waiting; do
         lane=$(stage_field "$stage" lane)
-        if [ -z "$lane" ] || among "$lane" "$busy"; then
+        if [ -z "$lane" ] || among "$lane" "$busy" || [ "$(echo "$running" | wc -w)" -gt "$(nproc)" ]; then
             later="$later $stage"
         else
             start_in_background
@@ -77,7 +78,7 @@ start_ready() {
 }
 
 print_plan() {
-    echo "== Plan: the lanes run beside each other"
+    echo "== Plan: up to $(($(nproc) + 1)) lanes run beside each other"
     for stage in $stages; do echo "$stage $(stage_field "$stage" lane)"; done |
         awk '{ lane = $2 ? $2 : "alone"; names[lane] = names[lane] " " $1 } END { for (lane in names) printf "  %-9s%s\n", lane, names[lane] }' | sort
 }
