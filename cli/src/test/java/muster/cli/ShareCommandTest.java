@@ -91,6 +91,13 @@ class ShareCommandTest {
                 .contains("node-1", "In a real incident")
                 .doesNotContain("198.18.", "$LAB")
                 .doesNotContainPattern("\\bp[12]\\b");
+
+        // The texts of a user's own drill get pseudonyms too.
+        Files.writeString(
+                run.drill(), Files.readString(file).replace("\ntitle: ", "\n# see https://acme.example\ntitle: "));
+        Typed edited = Typed.muster(folder, Map.of(), "share", drill.name(), "--out", page.toString(), "--overwrite");
+        assertThat(edited.exit()).as(edited.err()).isZero();
+        assertThat(Files.readString(page)).doesNotContain("acme");
     }
 
     @Test

@@ -34,6 +34,9 @@ public final class Pseudonyms {
     private static final Pattern NEUTRAL = Pattern.compile(
             "127\\..*|::1?|0\\.0\\.0\\.0|localhost|192\\.0\\.2\\..*|198\\.51\\.100\\..*|203\\.0\\.113\\..*");
 
+    /** Stands for a host in the command of a runbook. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\w+|\\{\\w+})");
+
     /** Networks for documentation (RFC 5737). */
     private static final List<String> NETWORKS = List.of("192.0.2.", "198.51.100.", "203.0.113.");
 
@@ -111,7 +114,7 @@ public final class Pseudonyms {
         if (host.startsWith("[")) {
             return "[" + host(host.substring(1, host.length() - 1)) + "]";
         }
-        if (NEUTRAL.matcher(host).matches()) {
+        if (NEUTRAL.matcher(host).matches() || VARIABLE.matcher(host).matches()) {
             return host;
         }
         if (host.contains(":")) {
