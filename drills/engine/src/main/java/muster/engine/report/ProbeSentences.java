@@ -9,6 +9,7 @@ import muster.checker.verdict.VerdictKind;
 import muster.engine.application.ApplicationEvent;
 import muster.engine.check.AsPredicted;
 import muster.engine.check.DrainCompletes;
+import muster.engine.evidence.Event;
 import muster.engine.evidence.Evidence;
 
 /** Says in a headline what the probes saw. */
@@ -49,6 +50,10 @@ final class ProbeSentences {
         Stream<String> store = outage
                 .gap()
                 .filter(gap -> outage.noticeable() && !gap.open())
+                // A store that served when the recovery began did not come back; its longest pause only came later.
+                .filter(gap -> evidence.events(Event.FaultRecovered.class).stream()
+                        .anyMatch(recovered ->
+                                gap.window().fromNanos() <= recovered.command().fromNanos()))
                 .flatMap(gap -> ProbeResult.sinceRecovery(evidence, gap.ended()))
                 .map(back -> evidence.facts().store() + " " + back.bounds())
                 .stream();
