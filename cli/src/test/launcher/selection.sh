@@ -4,26 +4,26 @@
 # Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text;
 # its lane (see schedule.sh); the programs that only it needs.
 stage_table='lint|quick|1||shellcheck; every tag of a test has a stage|java|
-build|quick|5||compile with Error Prone and NullAway; format||
-unit|quick|7||Java tests without servers|java|
-contracts|quick|2|contract|contracts of stores and sites on real servers|lab|
+build|quick|8||compile with Error Prone and NullAway; format||
+unit|quick|11||Java tests without servers|java|
+contracts|quick|3|contract|contracts of stores and sites on real servers|lab|
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C|lab|
 launcher|quick|1||the launcher, and verify itself|lab|
-servers|full|15|servers|Java tests on real servers|java|patroni
+servers|full|29|servers|Java tests on real servers|java|patroni
 backups|full|6|backups|backup verify on real backups of every tool|java|bwrap pgbackrest barman etcdctl zstd lz4 xz bzip2
 s3|full|2|s3|backup verify on barman-cloud, with SeaweedFS|java|bwrap barman-cloud-restore
-users|full|2||secrets; what other users can reach of a lab|lab|
-commands|full|3||commands on a lab that changes|lab|
+users|full|5||secrets; what other users can reach of a lab|lab|
+commands|full|8||commands on a lab that changes|lab|
 recovery|full|8||kill -9 at every step, signals, two runs at once|lab|
-catalog|full|20||every drill for the lab once, with shortened times|lab|
+catalog|full|41||every drill for the lab once, with shortened times|lab|
 tutorials|full|5||the commands of the tutorials, as printed|lab|python3
-programs|full|12||each bug planted in a program of nodes is named|lab|
-cluster|cluster|20|cluster|tests on a K3s cluster|cluster|
-lab-k3s|cluster|2||a lab with one K3s server|cluster|systemd-nspawn debootstrap
-hosts|full|6|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspawn debootstrap bwrap
-installations|cluster|23|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
+programs|full|25||each bug planted in a program of nodes is named|lab|
+cluster|cluster|68|cluster|tests on a K3s cluster|cluster|
+lab-k3s|cluster|4||a lab with one K3s server|cluster|systemd-nspawn debootstrap
+hosts|full|14|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspawn debootstrap bwrap
+installations|cluster|45|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
 catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster1|
-install|full|3||first start of a clean copy; installing packages|cluster1|
+install|full|4||first start of a clean copy; installing packages|cluster1|
 package|full|10||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
 drills|full|14||sample drills at full length, tour, exam, practice||
 dashboards|full|1|drills|every panel on the metrics of the sample drills||
@@ -42,11 +42,6 @@ stages_of() {
 
 # stage_tags: prints each tag that a stage runs, on a line of its own.
 stage_tags() { echo "$stage_table" | awk -F '|' '$4 { print $4 }'; }
-
-# minutes_of NAME...: prints how many minutes these stages take together.
-minutes_of() {
-    echo "$stage_table" | awk -F '|' -v names=" $* " 'index(names, " " $1 " ") { sum += $3 } END { print sum + 0 }'
-}
 
 # among WORD LIST: exit 0 if the list, whose words are separated by spaces, has the word.
 among() {
@@ -149,5 +144,5 @@ print_left_out() {
     [ -z "${MUSTER_VERIFY_BUILT:-}" ] || return 0
     # shellcheck disable=SC2086 # the names are to be split
     set -- $left_out
-    echo "left to ./verify --full: $# stages of about $(minutes_of "$@") min, with $(unrun_classes) Java test classes:$left_out" | fold -s -w 80
+    echo "left to ./verify --full: $# stages, with $(unrun_classes) Java test classes:$left_out" | fold -s -w 80
 }
