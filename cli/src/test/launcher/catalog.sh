@@ -1,7 +1,7 @@
 #!/bin/sh
 # "all" evaluates the checks in single quotes.
 # shellcheck disable=SC2016
-# Runs every shipped drill of one kind of site once, with shortened times: catalog.sh TREE lab|cluster UNTESTED [DRILL...], where TREE is a built copy,
+# Runs every shipped drill of one kind of site once, in the lab with shortened times: catalog.sh TREE lab|cluster UNTESTED [DRILL...], where TREE is a built copy,
 # and UNTESTED the file in which to record what cannot be tested here. Prints the failed checks, then "launcher: N passed, N failed".
 #
 # The cluster is the one that MUSTER_TEST_KUBECONFIG, MUSTER_TEST_CONTEXT, MUSTER_TEST_SSH_CONFIG and MUSTER_TEST_NODE name, with the manifests applied.
@@ -36,15 +36,15 @@ kind_of() {
     esac
 }
 
-# drill NAME WORD...: runs the shortened drill once the site is ready for it, and checks its report.
+# drill NAME WORD...: runs the drill once the site is ready for it, and checks its report.
 drill() {
     name=$1 began=$(date +%s)
     shift
-    # The times of a K3s drill follow from the timers of Kubernetes.
+    # The times of a K3s drill follow from the timers of Kubernetes, and an API server needs its whole last step to catch up.
     if [ "$kind" = lab ]; then
         shorten "$tree/drills/catalog/$name.yaml" "$scratch" 5
     else
-        shorten "$tree/drills/catalog/$name.yaml" "$scratch"
+        cp "$tree/drills/catalog/$name.yaml" "$scratch"
     fi
     within 180 succeeds plan "$scratch/$name.yaml" ${on_site:+"$on_site"} "$@"
     muster run "$scratch/$name.yaml" ${on_site:+"$on_site"} --confirm "$site" "$@"
