@@ -93,8 +93,8 @@ class ShareCommandTest {
                 .doesNotContainPattern("\\bp[12]\\b");
 
         // The texts of a user's own drill get pseudonyms too.
-        Files.writeString(
-                run.drill(), Files.readString(file).replace("\ntitle: ", "\n# see https://acme.example\ntitle: "));
+        String comment = "\n# see https://acme.example and /var/lib/rancher/k3s/server/db/snapshots";
+        Files.writeString(run.drill(), Files.readString(file).replace("\ntitle: ", comment + "\ntitle: "));
         Typed edited = Typed.muster(folder, Map.of(), "share", drill.name(), "--out", page.toString(), "--overwrite");
         assertThat(edited.exit()).as(edited.err()).isZero();
         assertThat(Files.readString(page)).doesNotContain("acme");

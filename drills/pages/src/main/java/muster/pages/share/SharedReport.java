@@ -26,7 +26,7 @@ import muster.pages.error.PageError;
  */
 public final class SharedReport {
 
-    private static final Pattern COMMAND_NAME = Pattern.compile("\\{[a-z0-9-]+}");
+    private static final Pattern COMMAND_NAME = Pattern.compile("\\{[a-z0-9-]+}|\\$[A-Z]+_[A-Z_]+");
 
     private final SharedRun run;
     private final Path scratch;
@@ -81,7 +81,7 @@ public final class SharedReport {
                         .toList();
     }
 
-    /** A name in braces stands for a command of Muster's own, whose paths identify nobody. */
+    /** A name in braces stands for a command of Muster's own, and a variable brings its default. Their paths identify nobody. */
     private static String commandNames(String text) {
         return COMMAND_NAME
                 .matcher(text)
