@@ -33,12 +33,12 @@ record StoreSettlement(Site site, Store store, RunRecording recording) {
                     recording.history().found(write);
                 }
                 recording.force();
+                // A missing write may be in a retained copy, so the read-back counts only after all copies were read.
+                List<Event> salvaged = new SalvageCollector(site, store, recording.folder()).collect(began, found);
                 recording
                         .journal()
                         .accept(new Event.ReadBack(found.size(), "read back by id, with linearizable reads"));
-                new SalvageCollector(site, store, recording.folder())
-                        .collect(began, found)
-                        .forEach(recording.journal());
+                salvaged.forEach(recording.journal());
             }
             Store.Removal removal = store.remove(recording.run(), limit);
             recording.removed().set(removal.left() == 0);

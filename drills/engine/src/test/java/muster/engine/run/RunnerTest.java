@@ -329,6 +329,22 @@ class RunnerTest {
     }
 
     @Test
+    void unreadableCopy_leavesMissingWritesUndecided() throws Exception {
+        Rehearsal rehearsal = new Rehearsal(folder);
+        ScriptedSite site = new ScriptedSite(
+                3,
+                script -> script.startsWith("kept") ? new Shell.Result(1, "", "no container") : rehearsal.obey(script));
+        site.keepsCopies();
+        rehearsal.store.forget(_ -> true);
+
+        Rehearsal.Judged run = rehearsal.run(site, Rehearsal.leaderKill());
+
+        assertThat(run.by("lost-writes").verdict()).isEqualTo(VerdictKind.UNDECIDED);
+        assertThat(run.findings().writeCounts().lost()).isZero();
+        assertThat(run.findings().summary()).contains("no container").doesNotContain("were lost");
+    }
+
+    @Test
     void unsalvagedCommits_areReportedAsFailure() throws Exception {
         Rehearsal rehearsal = new Rehearsal(folder);
         ScriptedSite site = new ScriptedSite(3, rehearsal::obey);
