@@ -60,12 +60,18 @@ leave_background() {
     for job in $running; do wait "${job#*:}"; done
 }
 
+# by_remaining_time: prints the waiting stages, beginning with the lane that has the most minutes left, so that all lanes end together.
+by_remaining_time() {
+    for stage in $waiting; do echo "$stage $(stage_field "$stage" minutes) $(stage_field "$stage" lane)"; done |
+        awk '{ left[$3] += $2; names[$3] = names[$3] " " $1 } END { for (lane in left) print left[lane] names[lane] }' | sort -rn | cut -d ' ' -f 2-
+}
+
 # start_ready: starts the first waiting stage of each lane that is free. More stages than one beyond the processors end no sooner, and their
 # servers time out.
 start_ready() {
     busy='' later=''
     for job in $running; do busy="$busy $(stage_field "${job%:*}" lane)"; done
-    for stage in $waiting; do
+    for stage in $(by_remaining_time); do
         lane=$(stage_field "$stage" lane)
         if [ -z "$lane" ] || among "$lane" "$busy" || [ "$(echo "$running" | wc -w)" -gt "$(nproc)" ]; then
             later="$later $stage"

@@ -29,10 +29,10 @@ drills|full|14||sample drills at full length, tour, exam, practice||
 dashboards|full|1|drills|every panel on the metrics of the sample drills||
 pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium'
 
-# stage_field NAME text|lane|needs: prints that column of the stage. A cluster that the environment names is the only one, so it has one lane.
+# stage_field NAME minutes|text|lane|needs: prints that column of the stage. A cluster that the environment names is the only one, so it has one lane.
 stage_field() {
     echo "$stage_table" | sed "${cluster_named:+s/|cluster1|/|cluster|/}" |
-        awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "text" ? $5 : field == "lane" ? $6 : $7 }'
+        awk -F '|' -v name="$1" -v field="$2" '$1 == name { print field == "minutes" ? $3 : field == "text" ? $5 : field == "lane" ? $6 : $7 }'
 }
 
 # stages_of RUN...: prints the names of the stages of these runs, in their order.
