@@ -38,6 +38,9 @@ public final class SecondaryWorkload implements AutoCloseable {
      */
     private static final int RATE = 30;
 
+    /** Every API server decodes each write through the API. At the usual rate, a small server that returns may never catch up. */
+    private static final int API_RATE = 6;
+
     private static final int KEYS = 16;
     private static final Duration DEADLINE = Duration.ofSeconds(1);
     private static final Duration PERIOD = Duration.ofMillis(200);
@@ -93,7 +96,8 @@ public final class SecondaryWorkload implements AutoCloseable {
     /** Starts the load and the polling, and returns the name of the store with its state. */
     Map.Entry<String, LiveStats> start() {
         LiveStats liveStats = new LiveStats(secondary.members(), clock);
-        LoadSettings workload = new LoadSettings(secondary.members().size(), RATE, KEYS, 0, 0, DEADLINE);
+        int rate = StoreKind.of(store().name()).needs() == StoreKind.Needs.K3S ? API_RATE : RATE;
+        LoadSettings workload = new LoadSettings(secondary.members().size(), rate, KEYS, 0, 0, DEADLINE);
         WorkloadRunner begun =
                 new WorkloadRunner(workload, store(), run, secondary.members(), history, clock, liveStats);
         load = begun;

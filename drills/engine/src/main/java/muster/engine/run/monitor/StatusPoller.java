@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import muster.engine.check.Elections;
 import muster.engine.cluster.Store;
 import muster.engine.drill.Drill;
 import muster.engine.json.Json;
@@ -27,6 +28,9 @@ public final class StatusPoller implements AutoCloseable {
 
     /** At the usual period, the requests take a seventh of two cores, and so lower the throughput that is being measured. */
     private static final Duration CLOSED_LOOP_PERIOD = Duration.ofMillis(500);
+
+    /** K3s's election timeout is five times etcd's default. At the usual period, the requests would outnumber the calls of the load. */
+    private static final Duration K3S_PERIOD = PERIOD.multipliedBy(5);
 
     /** The timeout of each request. */
     public static final Duration DEADLINE = Duration.ofSeconds(1);
@@ -62,9 +66,11 @@ public final class StatusPoller implements AutoCloseable {
         if (drill.load().closedLoop()) {
             return CLOSED_LOOP_PERIOD;
         }
-        return drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE
-                ? LONG_DRILL_PERIOD
-                : PERIOD;
+        if (drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE) {
+            return LONG_DRILL_PERIOD;
+        }
+        boolean countsElections = drill.expect().stream().anyMatch(Elections.class::isInstance);
+        return drill.needs() == StoreKind.Needs.K3S && !countsElections ? K3S_PERIOD : PERIOD;
     }
 
     /** Throws the error of a status sample that could not be written, if there was one. */
