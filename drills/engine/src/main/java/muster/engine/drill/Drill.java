@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import muster.engine.application.ProbeSettings;
 import muster.engine.check.Check;
 import muster.engine.check.DrainCompletes;
+import muster.engine.check.Elections;
 import muster.engine.fault.NodeDrain;
 import muster.engine.fault.RequestedSwitchover;
 import muster.engine.json.DeprecatedField;
@@ -170,6 +171,11 @@ public record Drill(
     /** True if its members are the user's own program. */
     public boolean onProgram() {
         return kind().program();
+    }
+
+    /** True if it limits the number of elections, which only frequent polls can decide. */
+    public boolean countsElections() {
+        return expect.stream().anyMatch(Elections.class::isInstance);
     }
 
     public boolean hasRunbook() {

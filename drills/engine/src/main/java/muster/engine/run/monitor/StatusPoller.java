@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import muster.engine.check.Elections;
 import muster.engine.cluster.Store;
 import muster.engine.drill.Drill;
 import muster.engine.json.Json;
@@ -69,8 +68,7 @@ public final class StatusPoller implements AutoCloseable {
         if (drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE) {
             return LONG_DRILL_PERIOD;
         }
-        boolean countsElections = drill.expect().stream().anyMatch(Elections.class::isInstance);
-        return drill.needs() == StoreKind.Needs.K3S && !countsElections ? K3S_PERIOD : PERIOD;
+        return drill.needs() == StoreKind.Needs.K3S && !drill.countsElections() ? K3S_PERIOD : PERIOD;
     }
 
     /** Throws the error of a status sample that could not be written, if there was one. */
