@@ -3,6 +3,7 @@
 # take_turn, which runs one test in the directory "$folder" with the state directory "$folder/state", and records its line with result.
 
 . "$here/proof/chance.sh"
+. "$here/proof/children.sh"
 
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/muster ${0##*/}.XXXXXX") || exit 1
 [ -n "$results" ] || results="$scratch/results"
@@ -11,7 +12,7 @@ results=$(readlink -f -- "$results")
 before=$(wc -l <"$results")
 workers=''
 finish_workers() {
-    for worker in $workers; do kill "$worker" 2>/dev/null; done
+    for worker in $workers; do end_children "$worker"; done
     workers=''
     wait
 }

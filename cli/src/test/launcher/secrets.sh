@@ -128,7 +128,7 @@ sed -i 's/^contexts/ &/; s/token: /&"\\n/; s/}}]$/"&/' "$HOME/kubeconfig"
 muster status --site prod --debug
 check "a damaged kubeconfig is refused with its line" all 'ended 3' 'on_stderr "kubeconfig:[0-9]"'
 
-kill "$watcher"
+kill "$watcher" && watcher=''
 arguments=$(grep -v -F "$shown" "$scratch/arguments")
 check "no other process had a secret among its arguments" same "$arguments" ''
 [ -z "$arguments" ] || echo "    $arguments"

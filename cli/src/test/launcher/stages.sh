@@ -9,7 +9,7 @@ is_root() { [ "$(id -u)" = 0 ]; }
 # copy_tree PLACE OWNER [OPTION]: copies the sources and the build, unless PLACE exists; OPTION is one of tar's.
 copy_tree() {
     [ ! -d "$1" ] || return 0
-    mkdir -p "$1" && (cd "$home" && tar -cf - --exclude=.git --exclude='surefire*' --exclude=newer-servers \
+    mkdir -p "$1" && (cd "$home" && tar -cf - --warning=no-file-changed --exclude=.git --exclude='surefire*' --exclude=newer-servers \
         --exclude=./cli/target/dist --exclude=./cli/target/stages --exclude=./cli/target/verify-runs \
         --exclude='./cli/target/*.log' ${3:+"$3"} .) | (cd "$1" && tar -xpf -)
     ! is_root || chown -R "$2:$2" "$1"

@@ -14,9 +14,10 @@ unset MUSTER_TEST_KUBECONFIG MUSTER_TEST_SSH_CONFIG MUSTER_VERIFY_BUILT
 
 small="$scratch/small/muster"
 java="$small/drills/engine/src/test/java"
-mkdir -p "$small/cli/src/test/java" "$java" "$small/.mvn" "$small/k8s-manifests/postgres/server" "$scratch/bin"
+mkdir -p "$small/cli/bench/proof" "$small/cli/src/test/java" "$java" "$small/.mvn" "$small/k8s-manifests/postgres/server" "$scratch/bin"
 cp -r "$tree/verify" "$tree/pom.xml" "$small/"
 cp -r "$tree/cli/launcher" "$small/cli/"
+cp "$tree/cli/bench/proof/children.sh" "$small/cli/bench/proof/"
 cp -r "$here" "$small/cli/src/test/"
 printf 'final class PlainTest {\n    @Test\n}\n' >"$java/PlainTest.java"
 printf '@Tag("servers")\nfinal class ServersTest {\n    @Test\n}\n' >"$java/ServersTest.java"
@@ -95,6 +96,8 @@ for name in cluster installations lab-k3s catalog-k3s; do
     MUSTER_TEST_K3S='' RIG=/nonexistent verify "$name"
     check "the stage $name fails without a cluster" all 'ended 1' 'printed "no K3s cluster.*--no-cluster"'
 done
+verify unit cluster
+check "the lane with the most work starts first" same "$(sed -n 's/^== \(.*\) starts .*/\1/p' "$scratch/out" | xargs)" 'cluster unit'
 verify unit cluster --no-cluster
 check "--no-cluster leaves that stage out, and says so" all 'ended 0' '! printed "== cluster"' 'printed "cluster"'
 MAVEN_EXIT=1 verify build unit
@@ -113,6 +116,19 @@ verify unit
 unset LEFT_LAB
 check "a lab that its tests leave is ended, and no other" all 'flock -w 30 "$lab.lock" true' '! flock -n "$lab.lock.other" true'
 exec 7<&-
+
+. "$tree/cli/bench/proof/children.sh"
+sleep 600 &
+sh -c '. "$0" && end_children "$1"' "$tree/cli/bench/proof/children.sh" $!
+kill -KILL $!
+run wait $!
+check "the process of another shell is not ended" ended 137
+sleep 60 &
+# Until it has become sleep, the child still has this shell's trap.
+within 30 grep -qx sleep "/proc/$!/comm"
+end_children $!
+run wait $!
+check "a child is" ended 143
 
 # The small tree's own scripts have been checked in the real tree.
 (cd "$small" && echo verify && find cli -name '*.sh' -o -name '*.bash') >"$small/cli/src/test/launcher/unchecked-scripts.txt"
