@@ -155,7 +155,12 @@ public enum StoreKind {
         @JsonProperty("k3s-by-name")
         K3S_BY_NAME,
         /** PostgreSQL in pods under a manager, such as Patroni or CloudNativePG. */
-        MANAGER
+        MANAGER;
+
+        /** True if the members share their nodes with a control plane, or are one. */
+        public boolean controlPlane() {
+            return this == K3S;
+        }
     }
 
     /** How a store gets its leader. */

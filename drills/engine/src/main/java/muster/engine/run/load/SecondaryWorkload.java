@@ -96,7 +96,7 @@ public final class SecondaryWorkload implements AutoCloseable {
     /** Starts the load and the polling, and returns the name of the store with its state. */
     Map.Entry<String, LiveStats> start() {
         LiveStats liveStats = new LiveStats(secondary.members(), clock);
-        int rate = StoreKind.of(store().name()).needs() == StoreKind.Needs.K3S ? API_RATE : RATE;
+        int rate = StoreKind.of(store().name()).needs().controlPlane() ? API_RATE : RATE;
         LoadSettings workload = new LoadSettings(secondary.members().size(), rate, KEYS, 0, 0, DEADLINE);
         WorkloadRunner begun =
                 new WorkloadRunner(workload, store(), run, secondary.members(), history, clock, liveStats);

@@ -29,7 +29,7 @@ public final class StatusPoller implements AutoCloseable {
     private static final Duration CLOSED_LOOP_PERIOD = Duration.ofMillis(500);
 
     /** K3s's election timeout is five times etcd's default. At the usual period, the requests would outnumber the calls of the load. */
-    private static final Duration K3S_PERIOD = PERIOD.multipliedBy(5);
+    private static final Duration CONTROL_PLANE_PERIOD = PERIOD.multipliedBy(5);
 
     /** The timeout of each request. */
     public static final Duration DEADLINE = Duration.ofSeconds(1);
@@ -68,7 +68,7 @@ public final class StatusPoller implements AutoCloseable {
         if (drill.length().compareTo(LONG_DRILL) > 0 || drill.kind().leader() == StoreKind.Leader.NONE) {
             return LONG_DRILL_PERIOD;
         }
-        return drill.needs() == StoreKind.Needs.K3S && !drill.countsElections() ? K3S_PERIOD : PERIOD;
+        return drill.needs().controlPlane() && !drill.countsElections() ? CONTROL_PLANE_PERIOD : PERIOD;
     }
 
     /** Throws the error of a status sample that could not be written, if there was one. */
