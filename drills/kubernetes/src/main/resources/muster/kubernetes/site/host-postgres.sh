@@ -170,6 +170,7 @@ survey_until_settled() {
 
 start_unit() {
     release_hold
+    is_suspended || await_stop || fail "$service is still stopping"
     if is_suspended; then
         kill -s CONT $(processes) 2>/dev/null || :
     elif [ -z "$(main_process)" ]; then

@@ -67,6 +67,7 @@ require_free() {
         echo "$name: $service is held down by $settings"
         exit 1
     fi
+    ! is_stopping || { echo "$name: $service is stopping" && exit 1; }
     ! stopped_by_others || exit 0
 }
 
@@ -98,13 +99,14 @@ log_excerpt() {
 
 start() {
     release_hold
+    until_then=$(($(uptime_seconds) + 50))
+    await_stop || { echo "$name: $service is still stopping" >&2 && exit 1; }
     ! stopped_by_others || exit 0
     find_process
     if [ -z "$pid" ]; then
         systemctl reset-failed "$service" 2>/dev/null || :
         systemctl start --no-block "$service"
     fi
-    until_then=$(($(uptime_seconds) + 50))
     until response=$(connect); do
         if [ "$(uptime_seconds)" -ge "$until_then" ]; then
             echo "$name: $service was started, but $listener does not accept connections on $at: ${response:-no answer}; $(log_excerpt)" >&2

@@ -8,6 +8,19 @@ hold_unit() {
     systemctl daemon-reload
 }
 
+is_stopping() {
+    [ "$(systemctl show --property=ActiveState --value "$service")" = deactivating ]
+}
+
+# await_stop: waits for the end of a stop that is under way; fails after 40 s. Until then the old process runs, and may accept connections.
+await_stop() {
+    for _ in $(seq 80); do
+        is_stopping || return 0
+        sleep 0.5
+    done
+    return 1
+}
+
 release_hold() {
     [ -e "$hold" ] || [ -e "$settings" ] || return 0
     rm -f "$hold" "$settings"

@@ -39,7 +39,7 @@ final class NodeScriptShortageTest {
             state=$(cat /mnt/state)
             case "$*" in
                 daemon-reload) [ ! -e /mnt/full ] || { echo 'Refusing to reload, not enough space' >&2 && exit 1; } ;;
-                *--property=MainPID*) if [ "$state" = active ]; then cat /mnt/process; else echo 0; fi ;;
+                *--property=MainPID*) if [ "$state" != inactive ]; then cat /mnt/process; else echo 0; fi ;;
                 *--property=ActiveState* | 'is-active k3s') echo "$state" ;;
                 *--property=Result*) echo success ;;
                 'start --no-block k3s') if [ -e /run/muster-hold-k3s ]; then exit 1; fi; echo active >/mnt/state ;;
@@ -227,6 +227,21 @@ final class NodeScriptShortageTest {
         assertThat(result.out())
                 .as(result.err())
                 .endsWith("n1: %s\n0\nn1: %s\n1\nn1: its earlier boot id is unknown\n1\n".formatted(seen, unseen));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server hold, start, active", "true, restore, active", "true, start, inactive"})
+    void stoppingServer_isNotTakenForRunning(String before, String verb, String state)
+            throws IOException, InterruptedException {
+        Shell.Result result = run(
+                before + "; echo deactivating >/mnt/state; echo inactive >/mnt/later",
+                Shortage.READ_ONLY,
+                """
+                server runs && exit
+                (sleep 1; mv /mnt/later /mnt/state) &
+                server %s && wait $! && cat /mnt/state
+                """.formatted(verb));
+        assertThat(result.out()).as(result.err()).endsWith("\n%s\n".formatted(state));
     }
 
     @Test
