@@ -155,8 +155,12 @@ final class MemberAdviceTest extends AdviceCases {
         awaitHealthy();
         servers.write(oldWrites);
         servers.kill("m1");
+        // As a leader or as a candidate, m2 could make the empty m1 its follower before that leads by itself.
+        await(status -> status.members().stream().anyMatch(member -> "no leader".equals(member.role())));
+        servers.signal("m2", "STOP");
         servers.startAlone(first);
         await(ClusterStatus::serving);
+        servers.signal("m2", "CONT");
         servers.write(newWrites);
         return servers;
     }
