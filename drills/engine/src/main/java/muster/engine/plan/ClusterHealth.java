@@ -2,7 +2,6 @@ package muster.engine.plan;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import muster.engine.member.LeadershipView;
 import muster.engine.member.StatusSample;
 import muster.engine.member.StoreKind;
@@ -24,13 +23,17 @@ public final class ClusterHealth {
         if (reported.isPresent()) {
             return reported;
         }
-        String absent = view.statusSamples().stream()
+        List<String> absent = view.statusSamples().stream()
                 .filter(sample -> sample.state() == null)
                 .map(StatusSample::member)
-                .collect(Collectors.joining(", "));
+                .toList();
         boolean led = store.leader() != StoreKind.Leader.NONE;
         if (!absent.isEmpty()) {
-            return Optional.of("%s%s does not answer".formatted(led ? quorumPrefix(view) : "", absent));
+            return Optional.of("%s%s %s not answer"
+                    .formatted(
+                            led ? quorumPrefix(view) : "",
+                            String.join(", ", absent),
+                            absent.size() == 1 ? "does" : "do"));
         }
         if (!led) {
             return Optional.empty();

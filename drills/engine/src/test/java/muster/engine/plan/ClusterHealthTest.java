@@ -22,5 +22,8 @@ class ClusterHealthTest {
         LeadershipView view = new LeadershipView(List.of(Sights.alone("m1"), Sights.dead("m2")));
 
         assertThat(ClusterHealth.problem(view, StoreKind.NODES)).contains("m2 does not answer");
+        assertThat(ClusterHealth.problem(
+                        new LeadershipView(List.of(Sights.dead("m1"), Sights.dead("m2"))), StoreKind.NODES))
+                .contains("m1, m2 do not answer");
     }
 }
