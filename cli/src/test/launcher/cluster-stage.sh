@@ -37,10 +37,10 @@ enter_cluster() {
         return 0
     fi
     find_practice_cluster || return 1
-    # Each lane has its own practice cluster.
+    # Each lane has its own practice cluster. A stage that runs alone takes the first.
     lane=$(stage_field "$stage" lane)
     export RIG_NUMBER="${lane#cluster}"
-    cluster_state=$practice_state${RIG_NUMBER:+/$RIG_NUMBER} cluster_log=$target/$lane.log
+    cluster_state=$practice_state${RIG_NUMBER:+/$RIG_NUMBER} cluster_log=$target/cluster$RIG_NUMBER.log
     mkdir -p "$cluster_state" && exec 6>"$cluster_state/verify.lock"
     flock -n 6 || { echo "waiting for another verify, which uses the practice cluster" && flock 6; }
     cluster_locked=yes

@@ -22,9 +22,9 @@ cluster|cluster|68|cluster|tests on a K3s cluster|cluster|
 lab-k3s|cluster|4||a lab with one K3s server|cluster|systemd-nspawn debootstrap
 hosts|full|14|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspawn debootstrap bwrap
 installations|cluster|45|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
-catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog|cluster1|
 install|full|4||first start of a clean copy; installing packages|cluster1|
 package|full|10||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
+catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog||
 drills|full|14||sample drills at full length, tour, exam, practice||
 dashboards|full|1|drills|every panel on the metrics of the sample drills||
 pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium'
