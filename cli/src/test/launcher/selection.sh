@@ -4,30 +4,30 @@
 # Name; the run that it belongs to (a cluster stage belongs to the full run); minutes on two cores; the tag of its Java tests; text;
 # its lane (see schedule.sh); the programs that only it needs.
 stage_table='lint|quick|1||shellcheck; every tag of a test has a stage|java|
-build|quick|8||compile with Error Prone and NullAway; format||
+build|quick|5||compile with Error Prone and NullAway; format||
 unit|quick|11||Java tests without servers|java|
 contracts|quick|3|contract|contracts of stores and sites on real servers|lab|
 smoke|quick|2||for each store a short drill and kill -9; Ctrl-C|lab|
 launcher|quick|1||the launcher, and verify itself|lab|
-servers|full|29|servers|Java tests on real servers|java|patroni
+servers|full|39|servers|Java tests on real servers|java|patroni
 backups|full|6|backups|backup verify on real backups of every tool|java|bwrap pgbackrest barman etcdctl zstd lz4 xz bzip2
 s3|full|2|s3|backup verify on barman-cloud, with SeaweedFS|java|bwrap barman-cloud-restore
-users|full|5||secrets; what other users can reach of a lab|lab|
-commands|full|8||commands on a lab that changes|lab|
-recovery|full|8||kill -9 at every step, signals, two runs at once|lab|
-catalog|full|41||every drill for the lab once, with shortened times|lab|
+users|full|4||secrets; what other users can reach of a lab|lab|
+commands|full|5||commands on a lab that changes|lab|
+recovery|full|11||kill -9 at every step, signals, two runs at once|lab|
+catalog|full|37||every drill for the lab once, with shortened times|lab|
 tutorials|full|5||the commands of the tutorials, as printed|lab|python3
-programs|full|25||each bug planted in a program of nodes is named|lab|
-cluster|cluster|68|cluster|tests on a K3s cluster|cluster|
-lab-k3s|cluster|4||a lab with one K3s server|cluster|systemd-nspawn debootstrap
+programs|full|27||each bug planted in a program of nodes is named|lab|
+cluster|cluster|67|cluster|tests on a K3s cluster|cluster|
+lab-k3s|cluster|6||a lab with one K3s server|cluster|systemd-nspawn debootstrap
 hosts|full|14|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspawn debootstrap bwrap
-installations|cluster|45|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
-install|full|4||first start of a clean copy; installing packages|cluster1|
-package|full|10||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
+installations|cluster|34|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
+install|full|6||first start of a clean copy; installing packages|cluster1|
+package|full|14||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
 catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog||
-drills|full|14||sample drills at full length, tour, exam, practice||
+drills|full|7||sample drills at full length, tour, exam, practice||
 dashboards|full|1|drills|every panel on the metrics of the sample drills||
-pages|full|6|pages|the pages of those runs agree, and fit a browser||chromium'
+pages|full|2|pages|the pages of those runs agree, and fit a browser||chromium'
 
 # stage_field NAME minutes|text|lane|needs: prints that column of the stage. A cluster that the environment names is the only one, so it has one lane.
 stage_field() {
