@@ -24,7 +24,7 @@ hosts|full|14|hosts|runbooks on Debian hosts under systemd|cluster|systemd-nspaw
 installations|cluster|34|installation|recoveries and runbooks on both kinds of K3s setup|cluster1|
 install|full|6||first start of a clean copy; installing packages|cluster1|
 package|full|14||archive, .deb and clone on a Debian without Java|cluster1|debootstrap git
-catalog-k3s|cluster|22||every drill for a cluster once; a part of catalog||
+catalog-k3s|cluster|18||every drill for a cluster once; a part of catalog||
 drills|full|7||sample drills at full length, tour, exam, practice||
 dashboards|full|1|drills|every panel on the metrics of the sample drills||
 pages|full|2|pages|the pages of those runs agree, and fit a browser||chromium'
