@@ -297,6 +297,10 @@ public final class ReconcileCommand extends MusterCommand {
                 if (journal.untried()) {
                     stdout().print(screen.untried(servers.command().with("try").text()));
                 }
+                if (!verification.holds()) {
+                    stdout().print(screen.unverified(
+                            verification, servers.command().text()));
+                }
             }
             int exit = exit(verification, lost);
             return exit == Exit.OK && journal.untried() ? Exit.UNDECIDED : exit;

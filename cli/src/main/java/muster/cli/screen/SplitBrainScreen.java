@@ -132,6 +132,17 @@ public final class SplitBrainScreen {
         return screen.toString();
     }
 
+    /** Returns how to finish a reconciliation whose verification does not hold. */
+    public String unverified(StandbyVerification verification, String command) {
+        StringBuilder screen = new StringBuilder();
+        String first = verification.broken() ? "Repair the standby" : "Pause the writers, let the standby catch up";
+        line(
+                screen,
+                "OPEN",
+                "no drill starts until every proof holds. %s, and verify again: %s".formatted(first, command));
+        return screen.toString();
+    }
+
     /** Warns that a server's machine has no room for a full copy of the data. */
     public String noRoom(String server, LosingNode.CopySpace space) {
         StringBuilder screen = new StringBuilder();

@@ -4,12 +4,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import muster.checker.verdict.VerdictKind;
 import muster.postgres.connection.SingleRowQuery;
 import muster.postgres.reconcile.server.FlushedLog;
+import muster.postgres.reconcile.server.ParallelQuery;
 import muster.postgres.reconcile.server.ReconcileServerState;
 import muster.postgres.reconcile.server.ServerPair;
 import muster.postgres.reconcile.standby.StandbyVerification.Proof;
@@ -23,26 +25,29 @@ import muster.postgres.wal.Lsn;
 public final class StandbyVerifier {
 
     private static final int ROUNDS = 20;
-    private static final int REPLAY_ROUNDS = 400;
+    private static final Duration REPLAY_LIMIT = Duration.ofSeconds(10);
     private static final int REPLAY_MILLIS = 25;
 
     private final ServerPair.ConnectedServer standby;
     private final ServerPair.ConnectedServer winner;
+    private final Duration replayLimit;
     private final List<Proof> proofs = new ArrayList<>();
     private final FlushedLog log = new FlushedLog();
 
-    private StandbyVerifier(ServerPair.ConnectedServer standby, ServerPair.ConnectedServer winner) {
+    /** @param replayLimit how long each comparison waits for the standby to catch up */
+    StandbyVerifier(ServerPair.ConnectedServer standby, ServerPair.ConnectedServer winner, Duration replayLimit) {
         this.standby = standby;
         this.winner = winner;
+        this.replayLimit = replayLimit;
     }
 
     /** Runs all checks on the two servers, and returns the result of each. */
     public static StandbyVerification verify(ServerPair.ConnectedServer standby, ServerPair.ConnectedServer winner)
             throws InterruptedException {
-        return new StandbyVerifier(standby, winner).verify();
+        return new StandbyVerifier(standby, winner, REPLAY_LIMIT).verify();
     }
 
-    private StandbyVerification verify() throws InterruptedException {
+    StandbyVerification verify() throws InterruptedException {
         ReconcileServerState own = standby.state();
         ReconcileServerState other = winner.state();
         add(
@@ -97,6 +102,8 @@ public final class StandbyVerifier {
             for (String database : names(entry)) {
                 try (Connection theirs = winner.connector().open(database);
                         Connection ours = connectToStandby(database)) {
+                    // Each comparison must see the newest rows, whatever the server's default is.
+                    theirs.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
                     // The locks also keep the standby from replaying changed definitions during the comparison.
                     theirs.setAutoCommit(false);
                     TableLocks.take(theirs);
@@ -130,39 +137,48 @@ public final class StandbyVerifier {
         }
     }
 
+    /** Both servers begin to read at the same time. So only a write at that moment spoils a comparison, however long the reading takes. */
     private Optional<TableChecksum> equal(TableCatalog.Entry table, Connection ours, Connection theirs)
             throws SQLException, InterruptedException {
-        boolean changing = false;
+        List<TableChecksum> onWinner = new ArrayList<>();
+        boolean replayed = false;
         for (int i = 0; i < ROUNDS; i++) {
-            TableChecksum before = TableChecksum.of(theirs, table);
-            awaitReplay(ours, theirs);
-            TableChecksum own = TableChecksum.of(ours, table);
-            if (own.equals(before)) {
-                return Optional.of(own);
+            replayed = awaitReplay(ours, theirs);
+            ParallelQuery.Answers<TableChecksum> sums =
+                    ParallelQuery.ask(() -> TableChecksum.of(ours, table), () -> TableChecksum.of(theirs, table));
+            if (sums.here().equals(sums.there())) {
+                return Optional.of(sums.here());
             }
-            changing = !TableChecksum.of(theirs, table).equals(before);
+            onWinner.add(sums.there());
         }
-        proofs.add(new Proof(
-                "rows",
-                changing ? VerdictKind.UNDECIDED : VerdictKind.BROKEN,
-                "%s %s"
-                        .formatted(
-                                table.table().title(),
-                                changing
-                                        ? "was written to each time it was compared"
-                                        : "is not equal on both servers")));
+        String title = table.table().title();
+        // A difference counts only if the winner had the same rows before and after the last comparison.
+        onWinner.add(TableChecksum.of(theirs, table));
+        if (!replayed) {
+            undecided("%s was too far behind %s to compare %s".formatted(standby.name(), winner.name(), title));
+        } else if (onWinner.stream().skip(ROUNDS - 2).distinct().count() > 1) {
+            undecided(title + " was written to while it was compared");
+        } else {
+            add("rows", false, title + " is not equal on both servers");
+        }
         return Optional.empty();
     }
 
-    private void awaitReplay(Connection ours, Connection theirs) throws SQLException, InterruptedException {
+    /** Returns whether the standby has replayed all that is visible on the winner now. */
+    private boolean awaitReplay(Connection ours, Connection theirs) throws SQLException, InterruptedException {
         String lsn = Lsn.format(log.end(theirs));
-        for (int i = 0; i < REPLAY_ROUNDS; i++) {
+        for (long waited = 0; waited < replayLimit.toMillis(); waited += REPLAY_MILLIS) {
             if (one(ours, "SELECT pg_catalog.pg_last_wal_replay_lsn() >= '%s'::pg_catalog.pg_lsn".formatted(lsn))
                     .equals("t")) {
-                return;
+                return true;
             }
             Thread.sleep(REPLAY_MILLIS);
         }
+        return false;
+    }
+
+    private void undecided(String why) {
+        proofs.add(new Proof("rows", VerdictKind.UNDECIDED, why));
     }
 
     private static List<String> names(Connection connection) throws SQLException {

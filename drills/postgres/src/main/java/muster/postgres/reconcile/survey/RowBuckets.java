@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import muster.postgres.connection.SingleRowQuery;
+import muster.postgres.reconcile.server.ParallelQuery;
 import muster.postgres.reconcile.table.ComparedTable;
 import muster.postgres.reconcile.table.SqlText;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import muster.postgres.reconcile.server.ParallelQuery;
 import muster.postgres.reconcile.server.ServerSnapshot;
 import muster.postgres.reconcile.survey.RowReader.Row;
 import muster.postgres.reconcile.table.ComparedTable;

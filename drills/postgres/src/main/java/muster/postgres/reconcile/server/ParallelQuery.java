@@ -1,25 +1,25 @@
-package muster.postgres.reconcile.survey;
+package muster.postgres.reconcile.server;
 
 import java.sql.SQLException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Sends a query to two servers at the same time. */
-final class ParallelQuery {
+public final class ParallelQuery {
 
     private ParallelQuery() {}
 
     /** A query of one server. */
     @FunctionalInterface
-    interface Query<T> {
+    public interface Query<T> {
         T ask() throws SQLException;
     }
 
     /** The results of both servers. */
-    record Answers<T>(T here, T there) {}
+    public record Answers<T>(T here, T there) {}
 
     /** Returns when both queries have ended, also if one fails. Their connections can then be used again. */
-    static <T> Answers<T> ask(Query<T> here, Query<T> there) throws SQLException {
+    public static <T> Answers<T> ask(Query<T> here, Query<T> there) throws SQLException {
         FutureTask<T> other = new FutureTask<>(there::ask);
         Thread.ofVirtual().start(other);
         T own;
