@@ -27,8 +27,8 @@ final class AttendedProgress implements LiveRun, Consumer<JournalEntry> {
 
     private static final List<String> STAGES = List.of(
             "ending the observation",
-            "reading the writes back",
-            "searching for missing writes, and cleaning up",
+            "reading the writes back, and searching for missing ones",
+            "cleaning up",
             "collecting the servers' logs",
             "evaluating the evidence");
 
