@@ -160,7 +160,7 @@ public final class FindingsScreen {
                                             stretch.cause().explanation())));
         }
         if (figures.busyMachine()) {
-            add(screen, "busy machine", "its load lengthened the times of this run");
+            add(screen, "busy machine", "its load may have lengthened the times of this run");
         }
     }
 

@@ -378,7 +378,7 @@ public sealed interface Event {
      * @param elapsed the length of that time
      * @param processor the CPU time of Muster's process, summed over all cores
      * @param memoryBytes the size of the Java heap at the end
-     * @param loadPercent the machine's load average at the end, in percent of its cores; null if it is not known
+     * @param loadPercent the machine's load average during the run, or before a closed loop, in percent of its cores; null if it is not known
      */
     @JsonTypeName("own-cost")
     record OwnCost(

@@ -94,7 +94,7 @@ public record RunFigures(Findings findings) {
                 .map(own -> until().describe(own.brief()));
     }
 
-    /** True if the load of Muster's machine lengthened the times of this run. */
+    /** True if the load of Muster's machine may have lengthened the times of this run. */
     public boolean busyMachine() {
         return findings.load() != null && findings.load().busyMachine();
     }

@@ -326,7 +326,7 @@ public final class Runner {
                 perform(request, stepRunner, recording);
                 load.drain();
                 secondaries.drain();
-                recording.journal().accept(cost.stop());
+                recording.journal().accept(cost.stop(request.drill().load().closedLoop()));
             }
             recording.journal().accept(pauseMonitor.stop());
             if (load.shed() > 0) {

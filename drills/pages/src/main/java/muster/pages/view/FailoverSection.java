@@ -59,7 +59,7 @@ final class FailoverSection {
                         new PageBlock.Paragraph(
                                 "The longest time without an acknowledged write. The write outage is the fault's part and the store's together."
                                         + (figures.busyMachine()
-                                                ? " Muster's machine was busy, which lengthens each part."
+                                                ? " Muster's machine was busy, which can lengthen each part."
                                                 : "")),
                         new PageBlock.TableBlock(table.build())));
     }

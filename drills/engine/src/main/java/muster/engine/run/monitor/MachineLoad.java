@@ -20,11 +20,23 @@ public record MachineLoad(double average, int cores, Duration pause) {
     /** Up to 1, every task has a core. The drill's own load must not count as the cause. */
     private static final double BUSY_PER_CORE = 1.5;
 
+    /** The kernel's average forgets a load exponentially, with this time constant. */
+    private static final double DECAY_MILLIS = 60_000;
+
     public static MachineLoad measure(Duration pause) {
         return new MachineLoad(
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
                 Runtime.getRuntime().availableProcessors(),
                 pause);
+    }
+
+    /** Returns this load without what the average still remembers of a higher one, which was measured some time ago. */
+    MachineLoad since(MachineLoad earlier, Duration elapsed) {
+        double remembered = Math.exp(-elapsed.toMillis() / DECAY_MILLIS);
+        if (average < 0 || earlier.average <= average || remembered >= 1) {
+            return this;
+        }
+        return new MachineLoad(Math.max(0, (average - earlier.average * remembered) / (1 - remembered)), cores, pause);
     }
 
     /** True if this machine can explain late and failed calls. */
