@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs each drill with a wrong and a right variant again and again in one lab, and counts the verdicts.
 #
-#   mistakes.sh [TIMES [DRILL...]]      default: 20 runs of each of the five drills
+#   mistakes.sh [TIMES [DRILL...]]      default: 20 runs of each such drill
 #
 # Exits with 1 unless, for each drill, all wrong variants showed the anomaly in at least 19 of 20 runs, and no right variant ever did.
 set -u
